@@ -81,6 +81,9 @@
                   <includes>
                     <include>io.quorate:consensus-api</include>
                     <include>io.quorate:consensus-raft</include>
+                    <include>io.quorate:consensus-support</include>
+                    <include>io.quorate:consensus-host</include>
+                    <include>io.quorate:consensus-storage</include>
                     <include>io.quorate:consensus-runtime</include>
                     <include>io.quorate:transport-grpc</include>
                     <include>io.quorate:transport-net</include>

@@ -21,6 +21,7 @@ module io.quorate.host {
     exports io.quorate.runtime.transfer to
             io.quorate.runtime;
     exports io.quorate.runtime.platform to
+            io.quorate.admin,
             io.quorate.runtime,
             io.quorate.simulator,
             io.quorate.storage;
