@@ -56,7 +56,9 @@ class ArchitectureTest {
 
     @Test
     void apiKnowsNothingButItself() {
-        forbid(in("io.quorate.api.."), outside("io.quorate.api..", "java..", "org.jspecify.."));
+        forbid(
+                in("io.quorate.api.."),
+                outside("io.quorate.api..", "java..", "javax.security.auth.x500", "org.jspecify.."));
     }
 
     @Test

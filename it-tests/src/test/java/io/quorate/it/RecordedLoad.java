@@ -143,7 +143,7 @@ final class RecordedLoad {
     }
 
     private static List<Path> textFiles(String module) throws IOException {
-        try (Stream<Path> files = Files.walk(Checkout.root().resolve(module + "/src/test/resources"))) {
+        try (Stream<Path> files = Files.walk(Checkout.modules().get(module).resolve("src/test/resources"))) {
             return files.filter(file -> file.toString().endsWith(".txt"))
                     .sorted()
                     .toList();

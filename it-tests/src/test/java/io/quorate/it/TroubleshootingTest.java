@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import io.quorate.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,12 +51,11 @@ class TroubleshootingTest {
         return classes;
     }
 
-    private static List<Path> sourceFolders() throws IOException {
-        try (Stream<Path> modules = Files.list(Quorate.root())) {
-            return modules.map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList();
-        }
+    private static List<Path> sourceFolders() {
+        return Checkout.modules().values().stream()
+                .map(module -> module.resolve("src/main/java"))
+                .filter(Files::isDirectory)
+                .toList();
     }
 
     private static String literalsOf(Path file) {

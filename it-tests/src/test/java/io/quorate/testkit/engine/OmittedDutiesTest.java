@@ -64,6 +64,7 @@ class OmittedDutiesTest {
         }
     }
 
+    // A proxy has no type arguments.
     @SuppressWarnings("unchecked")
     private static <M> EngineSpec<M> ignoring(String ignored, EngineSpec<M> spec) {
         return new EngineSpec<M>(

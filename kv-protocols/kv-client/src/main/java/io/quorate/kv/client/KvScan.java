@@ -33,10 +33,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * return scan.next()
- *         .thenCompose(part ->
- *                 part.isEmpty()
- *                         ? CompletableFuture.completedFuture(0)
- *                         : count(scan).thenApply(rest -> part.size() + rest));
+ *         .thenCompose(part -> part.isEmpty()
+ *                 ? CompletableFuture.completedFuture(0)
+ *                 : count(scan).thenApply(rest -> part.size() + rest));
  * }</pre>
  *
  * <p>Use either {@link #next}, from one caller at a time, or the blocking iterator, once. Any thread may call

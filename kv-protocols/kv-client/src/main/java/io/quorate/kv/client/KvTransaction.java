@@ -35,17 +35,16 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, moving an amount from one account to another:
  *
  * <pre>{@code
- * Committed<Long> done =
- *         client.runNow(transaction -> {
- *             long from = amount(transaction.get("default", a).join());
- *             long to = amount(transaction.get("default", b).join());
- *             if (from < 10) {
- *                 throw new IllegalStateException("only " + from + " are left");
- *             }
- *             transaction.put("default", a, Bytes.utf8("" + (from - 10)));
- *             transaction.put("default", b, Bytes.utf8("" + (to + 10)));
- *             return from - 10;
- *         });
+ * Committed<Long> done = client.runNow(transaction -> {
+ *     long from = amount(transaction.get("default", a).join());
+ *     long to = amount(transaction.get("default", b).join());
+ *     if (from < 10) {
+ *         throw new IllegalStateException("only " + from + " are left");
+ *     }
+ *     transaction.put("default", a, Bytes.utf8("" + (from - 10)));
+ *     transaction.put("default", b, Bytes.utf8("" + (to + 10)));
+ *     return from - 10;
+ * });
  * }</pre>
  *
  * <p>Thread-safe; no method blocks. Reads may fail with a {@link KvClientException};

@@ -8,8 +8,9 @@
  * thread pools.
  *
  * <ul>
- *   <li>Threads: {@link Lanes} are a replica's executors, from {@code ThreadLanes} or from a node's {@code LanePools}.
- *       {@link Listeners} passes events on. {@link AnswerRoom} bounds the remote queries that run at once.
+ *   <li>Threads: {@link io.quorate.runtime.platform.Lanes} are a replica's executors, from {@code ThreadLanes} or from
+ *       a node's {@code LanePools}. {@link Listeners} passes events on. {@link AnswerRoom} bounds the remote queries
+ *       that run at once.
  *   <li>Detecting a wiped or restored disk: {@code BootHandshake}, {@link NodeHandshake}, {@code KnownBoots}.
  *   <li>On a node with many groups: {@link GroupHost} provides the shared services, {@link NodeBudget} the shared
  *       limits, {@code TickSkipping} makes short idle times cheap, and {@code GroupSleep} puts idle replicas to sleep.
@@ -20,5 +21,4 @@
 @NullMarked
 package io.quorate.runtime.host;
 
-import io.quorate.runtime.platform.Lanes;
 import org.jspecify.annotations.NullMarked;

@@ -4,8 +4,8 @@
  * <ul>
  *   <li>Assembly: {@link GroupBuilder} chooses the parts, and {@link GroupView} shows the group as one replica sees it.
  *   <li>For an application: {@link ApplicationGroup} wraps a group, {@link ApplicationGroupBuilder} chooses its further
- *       parts, and {@code ApplicationAdmin} is its {@code GroupAdmin}. An {@link OpenGroup} is such a group with the
- *       parts that its owner closes.
+ *       parts, and {@code ApplicationAdmin} is its {@link io.quorate.api.GroupAdmin}. An {@link OpenGroup} is such a
+ *       group with the parts that its owner closes.
  *   <li>Operations: {@link Administration} runs each as a sequence of {@link Operations}. {@code ForwardedOperations}
  *       takes these to the leader, where {@link LeaderOperations} performs them.
  *   <li>Concerns: {@code LaggingMembers}, {@code LinkConcerns}, {@link RemovalWatch}, {@code SnapshotConcern},

@@ -11,12 +11,11 @@
  *       serves a node with many groups.
  *   <li>Repair: a {@link RepairableStorage} keeps what a repair needs, and {@link DamagedStorage} is the storage under
  *       repair. {@link Holdings} serve the repair of a peer.
- *   <li>Disks: {@link FileDisk} is the real {@link Disk}. {@code ReadOnlyDisk} and {@code OverlayDisk} leave the files
- *       unchanged, and {@code RereadingDisk} repeats a failed read.
+ *   <li>Disks: {@link FileDisk} is the real {@link io.quorate.runtime.platform.Disk}. {@code ReadOnlyDisk} and
+ *       {@code OverlayDisk} leave the files unchanged, and {@code RereadingDisk} repeats a failed read.
  * </ul>
  */
 @NullMarked
 package io.quorate.runtime.storage;
 
-import io.quorate.runtime.platform.Disk;
 import org.jspecify.annotations.NullMarked;
