@@ -49,12 +49,24 @@ final class ConfigPaths {
     /**
      * Resolves {@code server.data_dir}.
      *
-     * @throws IllegalArgumentException if the config's nodes have data elsewhere; the message is worded to follow the
-     *     setting's name
+     * @throws IllegalArgumentException if the config's nodes have data elsewhere, or these are another cluster's; the
+     *     message is worded to follow the setting's name
      */
     String data(String given) {
         Path resolved = resolve(given);
         Optional<Path> other = misplaced.find(Path.of(given), resolved);
+        if (other.isPresent()
+                && !Path.of(given).isAbsolute()
+                && !NodeFolder.allIn(resolved).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "leads to %s, but there are data of nodes in %s as well; move the current folder of each node into one of them, name that in data_dir, and move the other away"
+                            .formatted(resolved, other.get()));
+        }
+        if (other.isEmpty() && misplaced.isOfTheOriginal(Path.of(given))) {
+            throw new IllegalArgumentException(
+                    "is %s, the data of the cluster from which this config was copied; for a cluster of its own, write data_dir = \"data\" under [server]"
+                            .formatted(resolved));
+        }
         if (other.isPresent()) {
             throw new IllegalArgumentException(
                     "leads to %s, but there are data of nodes in %s; to go on with those, write data_dir = \"%s\" under [server]; otherwise move them away"

@@ -33,13 +33,23 @@ record MisplacedData(Path config, String text, Path workingDirectory) {
                 .filter(this::hasOwnNodes);
     }
 
-    private Optional<Path> movedWithConfig(Path given) {
+    /** Whether this is a copy of a config that still exists, and whose nodes have their data in {@code given}. */
+    boolean isOfTheOriginal(Path given) {
+        return originOf(given)
+                        .map(origin -> origin.resolve("quorate.toml"))
+                        .filter(original -> Files.exists(original) && !isSame(original, config))
+                        .isPresent()
+                && !NodeFolder.allIn(given).isEmpty();
+    }
+
+    /** The folder for which the config was written, if {@code given} lies in it. */
+    private Optional<Path> originOf(Path given) {
         Matcher own = OWN_FOLDER.matcher(text);
-        if (!own.find() || !given.startsWith(own.group(1))) {
-            return Optional.empty();
-        }
-        Path within = Path.of(own.group(1)).relativize(given);
-        return Optional.of(ConfigPaths.folderOf(config).resolve(within));
+        return own.find() ? Optional.of(Path.of(own.group(1))).filter(given::startsWith) : Optional.empty();
+    }
+
+    private Optional<Path> movedWithConfig(Path given) {
+        return originOf(given).map(origin -> ConfigPaths.folderOf(config).resolve(origin.relativize(given)));
     }
 
     private Optional<Path> inWorkingDirectory(Path given) {

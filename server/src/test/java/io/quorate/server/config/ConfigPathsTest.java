@@ -70,7 +70,21 @@ class ConfigPathsTest {
         assertThat(paths.data(old.toString())).isEqualTo(old.toString());
 
         begin(folder.resolve("data"));
-        assertRefused(paths, "data", old);
+        assertThatThrownBy(() -> paths.data("data"))
+                .hasMessageContaining("move the current folder of each node")
+                .hasMessageNotContaining("write data_dir");
+    }
+
+    @Test
+    void aCopiedConfigNeverTakesTheDataOfItsOriginal() throws IOException {
+        Path original = directory.resolve("original");
+        begin(original.resolve("data"));
+        ConfigPaths paths = writtenFor(original);
+        assertThat(paths.data(original + "/data")).as("a config that has moved").isEqualTo(original + "/data");
+
+        Files.writeString(original.resolve("quorate.toml"), "");
+        assertThatThrownBy(() -> paths.data(original + "/data"))
+                .hasMessageContaining("from which this config was copied");
     }
 
     private static void assertRefused(ConfigPaths paths, String given, Path advised) {
