@@ -29,7 +29,8 @@ public final class DaemonThreads {
 
     /** An executor that runs its tasks in order, and has a thread only while it is in use. */
     public static ExecutorService whileNeeded(String name) {
-        return whileNeeded(name, 1);
+        // Without a core thread, every task passes the queue. A new core thread would run its own task first.
+        return new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
     }
 
     /** A pool whose threads end when they are idle. */

@@ -48,9 +48,14 @@ public final class DaemonThreads {
 
     /** As {@link #serialExecutor}, for occasional work: its thread ends when it has been idle. */
     public static ThreadPoolExecutor occasionalExecutor(String name, Consumer<Thread> onCreated) {
-        ThreadPoolExecutor executor = serialExecutor(name, onCreated);
-        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
+        // Without a core thread, every task passes the queue. A new core thread would run its own task first.
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                factory(name, onCreated),
+                new ThreadPoolExecutor.DiscardPolicy());
     }
 }
