@@ -1031,6 +1031,8 @@
                     <dependency>com.google.protobuf:protobuf-java</dependency>
                     <dependency>io.quorate:kv-protocol</dependency>
                     <dependency>io.quorate:consensus-runtime</dependency>
+                    <dependency>io.quorate:consensus-storage</dependency>
+                    <dependency>io.quorate:consensus-support</dependency>
                     <dependency>org.slf4j:slf4j-api</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter-api</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter-params</dependency>

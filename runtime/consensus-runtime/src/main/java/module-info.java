@@ -57,6 +57,7 @@ module io.quorate.runtime {
     opens io.quorate.runtime.start;
 
     uses io.quorate.runtime.backup.BackupSchedulerProvider;
+    uses io.quorate.runtime.replica.AdminPortProvider;
 
     provides io.quorate.api.ReplicaRuntime with
             io.quorate.runtime.replica.HostedReplicaRuntime;

@@ -226,6 +226,22 @@ class TidyTest {
         assertThat(problems).isEmpty();
     }
 
+    /** On the module path, a provider is resolved only for a module that declares the use. */
+    @Test
+    void everyProvidedServiceIsUsed() {
+        assertThat(servicesThatModules("uses")).isNotEmpty().containsAll(servicesThatModules("provides"));
+    }
+
+    private static List<String> servicesThatModules(String directive) {
+        Pattern service = Pattern.compile("(?m)^ +" + directive + " (io\\.quorate[\\w.]+)");
+        return LINES.entrySet().stream()
+                .filter(file -> file.getKey().endsWith("/src/main/java/module-info.java"))
+                .flatMap(file ->
+                        service.matcher(String.join("\n", file.getValue())).results())
+                .map(found -> found.group(1))
+                .toList();
+    }
+
     private static boolean isForeignToThisTest(String name) {
         return !name.endsWith("/TidyTest.java");
     }

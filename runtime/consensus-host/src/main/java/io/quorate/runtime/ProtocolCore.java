@@ -48,7 +48,7 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
      * {@link #start}. The core must send any other node a snapshot, and never position 1.
      *
      * @throws UnsupportedOperationException by default. The host then runs the founding voters, but refuses to change
-     *     the members, and to start any other replica without a state
+     *     the members unless that is forced, and to start any other replica without a state
      */
     default void mayHaveInitialData() {
         throw new UnsupportedOperationException(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * One pool and one timer for the work of a node that no command waits for: hellos, calls between peers, operations,
  * changes of the engine, and the scrub. Thread-safe.
  *
- * <p>Any task may block. The pool then grows, so that a hung disk does not stop the hellos. The threads end when the
- * last of their lanes is closed, so the pool itself needs no closing.
+ * <p>Any task may block. The pool then grows, so that one lane on a hung disk holds up no other. The threads end when
+ * the last of their lanes is closed, so the pool itself needs no closing.
  */
 public final class Housekeeping {
 

@@ -18,7 +18,8 @@
  *       through an {@link InboundLane}.
  *   <li>The handshake: {@link Greeting}, which also checks that a certificate belongs to the peer. Each transport
  *       encodes it in its own way.
- *   <li>TLS: {@link TlsFiles}, {@link TlsMaterial}, {@link TlsReload}.
+ *   <li>TLS: {@link TlsFiles}, {@link TlsMaterial}, {@link TlsReload}. The module of each transport makes its
+ *       connections secure with these.
  *   <li>Blocking sockets: {@link SocketNetwork}, {@code SocketOutbound}.
  * </ul>
  */

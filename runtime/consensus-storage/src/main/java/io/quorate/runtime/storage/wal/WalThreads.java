@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a storage outside the simulator: one for commits, one for file maintenance, and a timer. It also holds
- * the lock on the storage's directory.
+ * The threads of a storage outside the simulator: one for commits, one for file maintenance while there is any, and a
+ * timer. It also holds the lock on the storage's directory.
  */
 public final class WalThreads {
 
