@@ -1,14 +1,9 @@
 /** The Raft engine: a deterministic protocol core without I/O, run by Quorate's shared runtime. */
-// The modules that it exports to are compiled later.
-@SuppressWarnings("module")
 module io.quorate.raft {
     requires transitive io.quorate.api;
     requires transitive io.quorate.host;
     requires com.google.protobuf;
     requires static transitive org.jspecify;
-
-    exports io.quorate.raft.core to
-            io.quorate.raft;
 
     provides io.quorate.api.EngineProvider with
             io.quorate.raft.RaftEngineProvider;

@@ -76,12 +76,7 @@ public final class KvNamespaces {
      * finds that log missing, outdated or damaged. Its files are set aside, also the only replica of a namespace.
      */
     public void replaceLog(NodeId node) {
-        // With the present drained nodes, a server of 0.4.0 takes it for a plan that is stored
-        // already.
-        startMoves(MovePlan.newBuilder()
-                .addAllDrained(list(ListNamespacesRequest.getDefaultInstance()).getDrainedList())
-                .addReplaced(node.value())
-                .build());
+        startMoves(MovePlan.newBuilder().addReplaced(node.value()).build());
     }
 
     private void delete(Namespace namespace, boolean force) {

@@ -161,7 +161,7 @@ final class ProgressWatch {
             return "%s has shown no progress with its %s for %s: %s".formatted(name, kind, time, problem);
         }
         if (seen.isEmpty()) {
-            return "%s has not finished its %s within %s, and shows no progress, as no node up to 0.5.0 does; give a longer timeout"
+            return "%s has not finished its %s within %s, and shows no progress; give a longer timeout"
                     .formatted(name, kind, time);
         }
         return "%s has made no progress with its %s for %s: it %s; see its log, or give a longer timeout"

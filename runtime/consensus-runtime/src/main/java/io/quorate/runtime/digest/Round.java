@@ -143,7 +143,6 @@ final class Round {
         return last != null && elapsed - last < SILENCE_NANOS;
     }
 
-    /** Release 0.5.0 refuses the call, so its members seem to stand still from the round's start. */
     private void askProgress(NodeId member) {
         calls.call(member, DigestMessages.PROGRESS, Bytes.EMPTY, CALL_TIMEOUT)
                 .thenApply(DigestMessages::decodeProgress)

@@ -125,8 +125,7 @@ final class ChangeReport {
 
     private Optional<String> notBegun() {
         return lowest == BEFORE
-                ? Optional.of("restart %s with step 1, one at a time; release 0.5.0 needs an upgrade first"
-                        .formatted(name(at(BEFORE))))
+                ? Optional.of("restart %s with step 1, one at a time".formatted(name(at(BEFORE))))
                 : Optional.empty();
     }
 

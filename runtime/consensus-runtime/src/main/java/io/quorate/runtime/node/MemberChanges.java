@@ -130,7 +130,7 @@ final class MemberChanges {
      * files.
      */
     void onAsk(NodeId from, NodeMessage.Ask ask) {
-        // A nested node has a plan of its groups, and peers of 0.5.0 that ask too.
+        // A nested node has a plan of its groups.
         if (node.catalog().contents().get(ask.group()) == null && !(node.transport() instanceof NestedTransport)) {
             respond.accept(from, new NodeMessage.Absent(ask.id()));
         }

@@ -26,7 +26,7 @@ final class Download implements AutoCloseable {
 
     private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** Long, since a peer of 0.5.0 lets its answer to a probe overtake the chunks on a thin link. */
+    /** Long, since an answer may wait behind the chunks on a thin link. */
     private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** Only ends the wait for an answer that is lost. */

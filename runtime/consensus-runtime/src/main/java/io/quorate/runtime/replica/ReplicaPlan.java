@@ -49,7 +49,7 @@ record ReplicaPlan(
         Optional<Map<String, String>> backups) {
 
     /** This plan with another engine. */
-    public ReplicaPlan withEngine(EngineProvider other, Settings settings) {
+    ReplicaPlan withEngine(EngineProvider other, Settings settings) {
         return new ReplicaPlan(
                 new StorageContext(
                         storageContext.cluster(),
@@ -74,7 +74,7 @@ record ReplicaPlan(
     }
 
     /** The context for the engine, on the parts that were opened for it. */
-    public EngineContext context(Storage opened, Transport connected, Membership initial) {
+    EngineContext context(Storage opened, Transport connected, Membership initial) {
         return new EngineContext(
                 storageContext.cluster(),
                 0,
