@@ -115,7 +115,8 @@ class SpecificationTest {
                 "src/main/java",
                 "../consensus-host/src/main/java",
                 "../consensus-storage/src/main/java",
-                "../../consensus-api/src/main/java")) {
+                "../../consensus-api/src/main/java",
+                "../../server/src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(root))) {
                 files.forEach(sources::add);
             }

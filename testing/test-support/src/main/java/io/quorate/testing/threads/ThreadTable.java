@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The tables under the heading "Threads": which threads may block, and the exceptions. */
+/** The tables of the page on threads: which threads may block, and the exceptions. */
 record ThreadTable(List<Row> rows, List<String> exceptions) {
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -22,10 +22,12 @@ record ThreadTable(List<Row> rows, List<String> exceptions) {
     record Row(String name, Pattern threads, boolean mayBlock) {}
 
     static ThreadTable read(Path page) throws IOException {
-        String section = Files.readString(page).split("\n## Threads\\R", -1)[1].split("\n## ", -1)[0];
         List<Row> rows = new ArrayList<>();
         List<String> exceptions = new ArrayList<>();
-        for (String line : section.lines().filter(each -> each.startsWith("| ")).toList()) {
+        for (String line : Files.readString(page)
+                .lines()
+                .filter(each -> each.startsWith("| "))
+                .toList()) {
             String[] cells = line.split("\\|", -1);
             String last = cells[cells.length - 2].strip();
             Matcher names = CODE.matcher(cells[1]);

@@ -33,7 +33,7 @@ class CommandDocTest {
         StringBuilder table = new StringBuilder("| group | commands |\n|---|---|\n");
         byGroup.forEach((group, names) -> table.append("| " + group + " | `" + names + "` |\n"));
 
-        assertThat(Files.readString(Path.of("../docs/server/REDIS.md")))
+        assertThat(Files.readString(Path.of("../../docs/server/REDIS.md")))
                 .withFailMessage("docs/server/REDIS.md must have this table:%n%s", table)
                 .contains(table + "\n");
     }
