@@ -287,7 +287,8 @@ final class NodeReplica {
     boolean mayReceive(NodeReplica sender, Envelope envelope) {
         boolean isHello = envelope.group() == ReservedGroups.HISTORY;
         boolean isEmpty = isHello && sender.hellosWithoutHistory.contains(envelope.payload());
-        if (world.blindSpots().keepsApart(sender, this, isEmpty, envelope.generation())) {
+        // A hello has its version in the place of the generation.
+        if (world.blindSpots().keepsApart(sender, this, isEmpty, isHello ? 0 : envelope.generation())) {
             world.count("messages kept from a node that could not know better");
             return false;
         }

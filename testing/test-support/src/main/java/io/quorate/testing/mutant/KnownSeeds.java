@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Searches for a world that shows a planted mistake, beginning with the one that showed it before.
@@ -18,6 +19,10 @@ import java.util.TreeMap;
 public final class KnownSeeds {
 
     private static final Map<Class<?>, KnownSeeds> OF_TESTS = new HashMap<>();
+
+    /** A world that fails so would fail with any mistake, and shows none. */
+    private static final Pattern NOT_LINKED =
+            Pattern.compile("(Linkage|IllegalAccess|NoClassDefFound)Error|not visible from class loader");
 
     /** The worlds with a mistake. */
     @FunctionalInterface
@@ -74,7 +79,11 @@ public final class KnownSeeds {
     }
 
     private static Optional<Finding> run(Worlds worlds, long seed) throws ReflectiveOperationException {
-        return worlds.brokenRule(seed).map(rule -> new Finding(seed, rule.toString()));
+        Optional<String> rule = worlds.brokenRule(seed).map(Object::toString);
+        if (rule.filter(NOT_LINKED.asPredicate()).isPresent()) {
+            throw new AssertionError("the changed classes do not fit those that are not reloaded: " + rule.get());
+        }
+        return rule.map(broken -> new Finding(seed, broken));
     }
 
     private void remember(String mistake, Long seed) throws IOException {

@@ -16,7 +16,7 @@ public final class HostedReplicas {
     /** As {@link ReplicaNode} does it, but with the given callbacks. The node closes the group. */
     public static Replica of(OpenGroup group, StateMachine state, Callbacks callbacks) {
         Object withCallbacks = Proxy.newProxyInstance(
-                Replica.class.getClassLoader(),
+                OpenGroup.class.getClassLoader(),
                 new Class<?>[] {OpenGroup.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("startCallbacks") ? callbacks : method.invoke(group, arguments));
