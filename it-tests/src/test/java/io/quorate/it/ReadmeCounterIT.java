@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeCounterIT {
 
     private static final String JARS =
-            "consensus-(api|runtime|raft)|transport-(net|grpc)|grpc|netty|guava|failureaccess|gson"
+            "consensus-(api|support|host|storage|runtime|raft)|transport-(net|grpc)|grpc|netty|guava|failureaccess|gson"
                     + "|perfmark|proto-google|protobuf|zstd|slf4j-api|jspecify";
 
     private static final String PROGRAM = """

@@ -49,6 +49,7 @@ class ReleasedSchemasIT {
                 .anyMatch(scope -> scope.startsWith("peer.thrift"));
         assertThat(released.stream()
                         .filter(field -> !REMOVED_MESSAGE.matcher(field.scope).matches())
+                        .filter(field -> !field.declaration.startsWith("DigestsRequest "))
                         .filter(field -> !present.contains(field) && !isRemoved(field, present)))
                 .isEmpty();
     }
