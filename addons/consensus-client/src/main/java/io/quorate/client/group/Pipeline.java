@@ -188,7 +188,10 @@ final class Pipeline {
     }
 
     private CompletableFuture<SubmitReply> send(Command command, PortNode node) {
-        CompletableFuture<SubmitReply> attempt = calls.send(node, PortMethod.SUBMIT, session.requestOf(command));
+        String cluster = calls.cluster().get();
+        session.nameCluster(cluster);
+        CompletableFuture<SubmitReply> attempt =
+                calls.send(node, PortMethod.SUBMIT, session.requestOf(command), cluster);
         command.onSent(attempt);
         return attempt;
     }

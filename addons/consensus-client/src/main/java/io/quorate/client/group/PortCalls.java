@@ -63,11 +63,17 @@ final class PortCalls implements Client<PortNode> {
     /** Makes one attempt without a timeout, which only the client's cluster serves. */
     <Q extends Message, A extends Message> CompletableFuture<A> send(
             PortNode node, PortMethod<Q, A> method, Q request) {
-        return cluster.call(
-                node.endpoint,
-                true,
-                timeout.toNanos(),
-                nanos -> node.connection.call(method, method.inCluster().apply(request, cluster.get())));
+        return send(node, method, request, "");
+    }
+
+    /** @param named the cluster that the request names already, which spares a copy while it is the chosen one */
+    <Q extends Message, A extends Message> CompletableFuture<A> send(
+            PortNode node, PortMethod<Q, A> method, Q request, String named) {
+        return cluster.call(node.endpoint, true, timeout.toNanos(), nanos -> {
+            String chosen = cluster.get();
+            return node.connection.call(
+                    method, chosen.equals(named) ? request : method.inCluster().apply(request, chosen));
+        });
     }
 
     ClusterChoice cluster() {

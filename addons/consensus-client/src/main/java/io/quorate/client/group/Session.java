@@ -29,6 +29,7 @@ final class Session {
 
     private final String id;
     private final SubmitRequest.Builder request;
+    private String cluster = "";
     private final SequenceNumbers numbers = new SequenceNumbers(WINDOW_SIZE);
 
     /** In the order of their numbers. The first is unfinished. */
@@ -62,6 +63,14 @@ final class Session {
         command.sequence = numbers.take();
         commands.add(command);
         bytes += command.bytes.size();
+    }
+
+    /** Names a cluster in all further requests. The builder keeps it encoded, so that no request encodes it again. */
+    void nameCluster(String name) {
+        if (!name.equals(cluster)) {
+            cluster = name;
+            request.setClusterBytes(ByteString.copyFromUtf8(name));
+        }
     }
 
     SubmitRequest requestOf(Command command) {

@@ -32,9 +32,13 @@ final class CallerOrder {
     CompletionStage<CallerAttempts.Applied> pass(
             long session, CallerCommand call, Supplier<CompletionStage<CallerAttempts.Applied>> attempt) {
         enter(session, call);
-        return CompletableFuture.completedFuture(attempt)
-                .thenCompose(Supplier::get)
-                .whenComplete((applied, failure) -> leave(session, call, failure == null && !applied.isPutOff()));
+        CompletionStage<CallerAttempts.Applied> started;
+        try {
+            started = attempt.get();
+        } catch (RuntimeException | Error e) {
+            started = CompletableFuture.failedFuture(e);
+        }
+        return started.whenComplete((applied, failure) -> leave(session, call, failure == null && !applied.isPutOff()));
     }
 
     /** Whether a command acknowledges more than those of its session that are here. */
