@@ -49,7 +49,7 @@
     <module>consensus-mock</module>
     <module>consensus-raft</module>
     <module>consensus-paxos</module>
-    <module>runtime/admin-protocol</module>
+    <module>addons/admin-protocol</module>
     <module>runtime/client-calls</module>
     <module>addons/consensus-client</module>
     <module>kv-protocols/kv-protocol</module>

@@ -241,7 +241,7 @@
         <configuration>
           <protoc>${protobuf.version}</protoc>
           <importPaths>
-            <importPath>${project.basedir}/../runtime/admin-protocol/src/main/protobuf</importPath>
+            <importPath>${project.basedir}/../addons/admin-protocol/src/main/protobuf</importPath>
           </importPaths>
         </configuration>
         <executions>

@@ -48,7 +48,7 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>examples/**</include>
-        <include>runtime/admin-protocol/src/main/protobuf/*</include>
+        <include>addons/admin-protocol/src/main/protobuf/*</include>
         <include>kv-protocols/kv-thrift/src/main/thrift/*</include>
       </includes>
       <excludes>

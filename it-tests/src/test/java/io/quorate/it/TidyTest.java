@@ -226,6 +226,14 @@ class TidyTest {
         assertThat(problems).isEmpty();
     }
 
+    /** The command takes a folder of this name for its own Java, and does not start without one in it. */
+    @Test
+    void theArchiveTakesNothingFromTheFolderRuntime() {
+        assertThat(LINES.get("packaging/distribution/src/assembly/archive.xml"))
+                .anyMatch(line -> line.contains("<include>docs/"))
+                .noneMatch(line -> line.contains("<include>runtime/"));
+    }
+
     /** On the module path, a provider is resolved only for a module that declares the use. */
     @Test
     void everyProvidedServiceIsUsed() {

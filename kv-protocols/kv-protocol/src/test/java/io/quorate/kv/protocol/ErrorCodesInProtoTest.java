@@ -26,7 +26,7 @@ class ErrorCodesInProtoTest {
     @Test
     void fileListsTheCodesThatNodesSend() throws IOException, IllegalAccessException {
         Matcher comment = CODES.matcher(
-                Files.readString(Path.of("../../runtime/admin-protocol/src/main/protobuf/quorate_kv.proto")));
+                Files.readString(Path.of("../../addons/admin-protocol/src/main/protobuf/quorate_kv.proto")));
         assertThat(comment.find()).isTrue();
         Set<String> listed = new TreeSet<>();
         Matcher word = Pattern.compile("\\b[A-Z_]{3,}\\b").matcher(comment.group(1));
