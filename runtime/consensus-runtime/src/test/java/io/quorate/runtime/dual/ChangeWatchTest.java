@@ -107,7 +107,7 @@ class ChangeWatchTest {
         ChangeWatch watch = start(1);
         runs(TWO, note(1), main, second);
         main.connect(THREE);
-        assertUnsafe(watch, "node 3 at step 0", "restart node 3 with step 1", "0.5.0");
+        assertUnsafe(watch, "node 3 at step 0", "restart node 3 with step 1");
     }
 
     @Test
