@@ -6,7 +6,6 @@ import io.quorate.testing.Checkout;
 import io.quorate.testing.mutant.MutantClassLoader;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -73,11 +72,6 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
     }
 
     private static Path sourceOf(Class<?> type) {
-        String file = "src/main/java/" + type.getNestHost().getName().replace('.', '/') + ".java";
-        return Checkout.modules().values().stream()
-                .map(module -> module.resolve(file))
-                .filter(Files::exists)
-                .findAny()
-                .orElseThrow();
+        return Checkout.source(Path.of(type.getNestHost().getName().replace('.', '/') + ".java"));
     }
 }
