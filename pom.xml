@@ -56,6 +56,7 @@
     <module>kv-protocols/kv-client</module>
     <module>testing/simulator</module>
     <module>testing/testkit</module>
+    <module>testing/test-group</module>
     <module>testing/simulator-raft</module>
     <module>testing/simulator-paxos</module>
     <module>kv-protocols/kv-grpc</module>
@@ -69,11 +70,13 @@
     <module>kv-rocksdb</module>
     <module>addons/store-sqlite</module>
     <module>addons/store-rocksdb</module>
+    <module>addons/codec-records</module>
     <module>tools/child-process</module>
     <module>addons/consensus-micrometer</module>
     <module>addons/consensus-admin</module>
     <module>addons/consensus-backup</module>
     <module>addons/backup-s3</module>
+    <module>addons/consensus-config</module>
     <module>packaging/shaded</module>
     <module>addons/spring-boot-starter</module>
     <module>tools/bench</module>
@@ -225,6 +228,21 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-micrometer</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>test-group</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>codec-records</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-config</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>

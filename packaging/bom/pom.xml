@@ -67,6 +67,21 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>test-group</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>codec-records</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>consensus-admin</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -30,6 +30,14 @@ public interface Codec<T extends @Nullable Object> {
      */
     T decode(Bytes bytes);
 
+    /**
+     * The lowest {@linkplain VersionedStateMachine#stateMachineVersion version} of the state machine that can decode
+     * this command. A typed state machine requires it by itself. Returns 0 by default, for every version.
+     */
+    default int versionRequiredBy(T command) {
+        return 0;
+    }
+
     /** A function that may throw a checked exception, as those of Protobuf and Jackson do. */
     @FunctionalInterface
     interface Conversion<A extends @Nullable Object, B> {
