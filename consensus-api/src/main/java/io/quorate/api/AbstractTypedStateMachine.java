@@ -25,8 +25,9 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /**
-     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that reaches the log
-     * although its version, 2 or higher, is not in use is rejected, also in a replay.
+     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default; what
+     * {@linkplain Codec#versionRequiredBy the codec requires} counts as well. A command that reaches the log although
+     * this version, 2 or higher, is not in use is rejected, also in a replay.
      */
     protected int versionRequiredBy(C command) {
         return 0;
@@ -74,7 +75,11 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
 
     @Override
     public final int requiredVersionOf(Bytes command) {
-        return versionRequiredBy(commands.decode(command));
+        return versionOf(commands.decode(command));
+    }
+
+    private int versionOf(C command) {
+        return Math.max(commands.versionRequiredBy(command), versionRequiredBy(command));
     }
 
     @Override
@@ -127,7 +132,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
             return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
         }
         try {
-            return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
+            return stateMachineVersion() == 0 && versionOf(decoded) > 0
                     ? new ConsensusError.Invalid(
                             "the command requires a version, but stateMachineVersion() declares none")
                     : null;
@@ -189,7 +194,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
 
     /**
      * Rejects a command that was submitted at a replica which did not know it, and so asked for no version. That
-     * replica has rejected it too. Version 1 may be required by commands from the time before versions.
+     * replica has rejected it too. Version 1 may be required by commands from the time before versions. The codec is
+     * not asked: no older replica can have submitted what it cannot decode.
      */
     final void checkVersionInUse(C command) {
         GroupContext attached = context;
@@ -209,8 +215,10 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
 
     /** The result of a command that has returned. */
     final Bytes encodeResult(Decision decision, @Nullable R result) {
+        GroupContext attached = context;
+        int versionInUse = attached == null ? Integer.MAX_VALUE : attached.versionInUse();
         try {
-            return EncodedResult.ofCommand(result, results).stored();
+            return EncodedResult.ofCommand(result, results, versionInUse).stored();
         } catch (Error e) {
             throw blame(decision, e);
         }

@@ -38,6 +38,21 @@ public interface Codec<T extends @Nullable Object> {
         return 0;
     }
 
+    /** The highest version that this codec knows. A replica whose state machine has a lower one does not start. */
+    default int newestVersion() {
+        return 0;
+    }
+
+    /** Encodes a command's result without the fields of later versions, so that all replicas store the same bytes. */
+    default Bytes encodeResult(T result, int versionInUse) {
+        return encode(result);
+    }
+
+    /** Decodes a result or a query's answer. Unlike a command, it may have newer fields, which a caller can skip. */
+    default T decodeResult(Bytes bytes) {
+        return decode(bytes);
+    }
+
     /** A function that may throw a checked exception, as those of Protobuf and Jackson do. */
     @FunctionalInterface
     interface Conversion<A extends @Nullable Object, B> {

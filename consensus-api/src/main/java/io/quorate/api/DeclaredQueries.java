@@ -16,7 +16,7 @@ final class DeclaredQueries {
             A argument = query.arguments().decode(encoded);
             return () -> {
                 try {
-                    return EncodedResult.of(handler.apply(argument), query.results());
+                    return EncodedResult.of(handler.apply(argument), query.results()::encode);
                 } catch (Throwable e) {
                     if (e instanceof ConsensusException stop && stop.error() instanceof ConsensusError.StorageFailed) {
                         throw stop;

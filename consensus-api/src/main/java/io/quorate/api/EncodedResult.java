@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +57,9 @@ public record EncodedResult(Kind kind, Bytes body) {
     }
 
     /** Encodes a result. Only an {@link Error} of the codec is thrown. */
-    static <R> EncodedResult of(@Nullable R result, Codec<R> codec) {
+    static <R> EncodedResult of(@Nullable R result, Function<R, Bytes> encoder) {
         try {
-            return result == null ? NULL : value(Objects.requireNonNull(codec.encode(result)));
+            return result == null ? NULL : value(Objects.requireNonNull(encoder.apply(result)));
         } catch (Throwable e) {
             ThrownExceptions.rethrowIfError(e);
             return lost(e.toString());
@@ -66,8 +67,8 @@ public record EncodedResult(Kind kind, Bytes body) {
     }
 
     /** As {@link #of}, for a command, whose result is lost if it is too large to be kept. */
-    static <R> EncodedResult ofCommand(@Nullable R result, Codec<R> codec) {
-        EncodedResult encoded = of(result, codec);
+    static <R> EncodedResult ofCommand(@Nullable R result, Codec<R> codec, int versionInUse) {
+        EncodedResult encoded = of(result, value -> codec.encodeResult(value, versionInUse));
         int bytes = encoded.body.size();
         return bytes <= COMMAND_VALUE_BYTES_MAX
                 ? encoded
@@ -104,7 +105,7 @@ public record EncodedResult(Kind kind, Bytes body) {
     @SuppressWarnings("NullAway")
     public <R> R decode(Codec<R> codec) {
         return switch (kind) {
-            case VALUE -> codec.decode(body);
+            case VALUE -> codec.decodeResult(body);
             case NULL -> null;
             case THROWN -> throw exception();
             case LOST ->

@@ -1,8 +1,11 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.runtime.support.Fields;
 import java.util.Map;
@@ -34,7 +37,21 @@ record StateVersion(int number, int oldestReader) {
                             + "; neither may be negative, nor the second above the first")
                     .asException();
         }
+        if (state instanceof AbstractTypedStateMachine<?, ?> typed) {
+            checkCovers(number, TypedAccess.commandsOf(typed), "commands");
+            checkCovers(number, TypedAccess.resultsOf(typed), "results");
+        }
         return new StateVersion(number, oldestReader);
+    }
+
+    private static void checkCovers(int number, Codec<?> codec, String values) {
+        int newest = codec.newestVersion();
+        if (number < newest) {
+            throw new ConsensusError.Invalid(
+                            "the %s have a part of version %d, but stateMachineVersion() is %d; let it return %d"
+                                    .formatted(values, newest, number, newest))
+                    .asException();
+        }
     }
 
     /** The version that has written stored rows. */
