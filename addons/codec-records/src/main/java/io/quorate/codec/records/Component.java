@@ -1,17 +1,24 @@
 package io.quorate.codec.records;
 
+import static java.lang.invoke.MethodType.methodType;
+
+import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A component of a record, as a field. It is left out if it is null or an empty {@code Optional}, and with
  * {@link Since} whenever it is unset.
  *
- * <p>This must stay a record: the JIT compiler trusts a record's fields, and so compiles a {@link RecordType}'s
- * components into straight code.
+ * <p>The commonest types have shortcuts, which neither box nor dispatch, and leave all unusual cases to the general
+ * methods. This must stay a record, because the JIT compiler treats a record's fields as constants.
  *
- * @param getter from {@code Object} to {@code Object}
+ * @param getter from {@code Object} to the component's class
  * @param zero null unless the component is a primitive
  */
 record Component(
@@ -22,9 +29,37 @@ record Component(
         MethodHandle getter,
         @Nullable Object zero) {
 
-    void write(FieldWriter out, Object record) throws IOException {
+    private static final Set<Class<?>> WITH_SHORTCUTS = Set.of(int.class, long.class, double.class, String.class);
+
+    /** From a {@link FieldReader} to the component's class. */
+    MethodHandle reader() {
+        Class<?> raw = getter.type().returnType();
+        Class<?> read = WITH_SHORTCUTS.contains(raw) ? raw : Object.class;
+        return method("read", read, methodType(read, FieldReader.class)).asType(methodType(raw, FieldReader.class));
+    }
+
+    /** Takes a {@link FieldWriter} and the record. */
+    MethodHandle writer() {
+        Class<?> raw = getter.type().returnType();
+        Class<?> written = since == 0 && WITH_SHORTCUTS.contains(raw) ? raw : Object.class;
+        return MethodHandles.filterArguments(
+                method("write", written, methodType(void.class, FieldWriter.class, written)),
+                1,
+                getter.asType(methodType(written, Object.class)));
+    }
+
+    private MethodHandle method(String verb, Class<?> value, MethodType signature) {
+        String noun = value.getSimpleName();
+        String name = verb + Character.toUpperCase(noun.charAt(0)) + noun.substring(1);
         try {
-            Object value = valueIn(record);
+            return MethodHandles.lookup().bind(this, name, signature);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(e.toString(), e);
+        }
+    }
+
+    void writeObject(FieldWriter out, @Nullable Object value) throws IOException {
+        try {
             if (value != null && since <= out.version && !isLeftOut(value)) {
                 type.write(out, number, value);
             }
@@ -33,8 +68,26 @@ record Component(
         }
     }
 
+    void writeInt(FieldWriter out, int value) throws IOException {
+        out.wire.writeSInt32(number, value);
+    }
+
+    void writeLong(FieldWriter out, long value) throws IOException {
+        out.wire.writeSInt64(number, value);
+    }
+
+    void writeDouble(FieldWriter out, double value) throws IOException {
+        out.wire.writeFixed64(number, Double.doubleToLongBits(value));
+    }
+
+    void writeString(FieldWriter out, @Nullable String value) throws IOException {
+        if (value != null) {
+            Scalar.STRING.write(out, number, value);
+        }
+    }
+
     @Nullable
-    Object read(FieldReader in) throws IOException {
+    Object readObject(FieldReader in) throws IOException {
         if (since > 0) {
             in.skipNewerBelow(number);
         }
@@ -46,6 +99,50 @@ record Component(
         } catch (RuntimeException e) {
             throw CodecException.at(place, e);
         }
+    }
+
+    int readInt(FieldReader in) throws IOException {
+        if (!in.isAt(number, WireFormat.WIRETYPE_VARINT)) {
+            return (Integer) readPrimitive(in);
+        }
+        long value = in.wire.readSInt64();
+        if (value != (int) value) {
+            throw CodecException.at(place, new CodecException(value + " is no int"));
+        }
+        in.advance();
+        return (int) value;
+    }
+
+    long readLong(FieldReader in) throws IOException {
+        if (!in.isAt(number, WireFormat.WIRETYPE_VARINT)) {
+            return (Long) readPrimitive(in);
+        }
+        long value = in.wire.readSInt64();
+        in.advance();
+        return value;
+    }
+
+    double readDouble(FieldReader in) throws IOException {
+        if (!in.isAt(number, WireFormat.WIRETYPE_FIXED64)) {
+            return (Double) readPrimitive(in);
+        }
+        double value = in.wire.readDouble();
+        in.advance();
+        return value;
+    }
+
+    @Nullable
+    String readString(FieldReader in) throws IOException {
+        if (!in.isAt(number, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+            return (String) readObject(in);
+        }
+        String value = in.wire.readStringRequireUtf8();
+        in.advance();
+        return value;
+    }
+
+    private Object readPrimitive(FieldReader in) throws IOException {
+        return Objects.requireNonNull(readObject(in));
     }
 
     int versionIn(Object record) {
@@ -69,7 +166,7 @@ record Component(
 
     private @Nullable Object valueIn(Object record) {
         try {
-            return (Object) getter.invokeExact(record);
+            return (Object) getter.invoke(record);
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {

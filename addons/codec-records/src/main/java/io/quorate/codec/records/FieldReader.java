@@ -5,7 +5,6 @@ import com.google.protobuf.WireFormat;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 
 /**
  * The reading of one value. It stands at a field whose tag has been read, and whose value has not.
@@ -18,30 +17,35 @@ final class FieldReader {
     /** The deepest nesting of groups. It is part of the format, so that no replica's stack decides what is valid. */
     static final int DEPTH_MAX = 200;
 
+    private static final int TAG_TYPE_BITS = 3;
+
     final CodedInputStream wire;
 
     /** Whether this is a result, in which the components of unknown versions are skipped. */
     final boolean skipsNewer;
+
+    private final boolean isStream;
 
     /** 0 at the end of the input. */
     private int tag;
 
     private int depth;
 
-    private FieldReader(CodedInputStream wire, boolean skipsNewer) throws IOException {
+    private FieldReader(CodedInputStream wire, boolean skipsNewer, boolean isStream) throws IOException {
         this.wire = wire;
+        this.isStream = isStream;
         this.skipsNewer = skipsNewer;
         advance();
     }
 
     static FieldReader of(Bytes bytes, boolean skipsNewer) throws IOException {
-        InPlace source = new InPlace();
-        bytes.writeTo(source);
-        return new FieldReader(CodedInputStream.newInstance(source.array, source.offset, bytes.size()), skipsNewer);
+        InPlace source = InPlace.of(bytes);
+        return new FieldReader(
+                CodedInputStream.newInstance(source.array, source.offset, bytes.size()), skipsNewer, false);
     }
 
     static FieldReader of(InputStream in) throws IOException {
-        return new FieldReader(CodedInputStream.newInstance(in), false);
+        return new FieldReader(CodedInputStream.newInstance(in), false, true);
     }
 
     static CodecException tooDeep() {
@@ -55,6 +59,10 @@ final class FieldReader {
     /** The number of the field; 0 at the end of a group or of the input. */
     int number() {
         return has(WireFormat.WIRETYPE_END_GROUP) ? 0 : WireFormat.getTagFieldNumber(tag);
+    }
+
+    boolean isAt(int number, int wireType) {
+        return tag == (number << TAG_TYPE_BITS | wireType);
     }
 
     boolean has(int wireType) {
@@ -85,10 +93,17 @@ final class FieldReader {
 
     void leave(int endTag) throws IOException {
         if (tag != endTag) {
-            throw unexpected();
+            skipToEnd(endTag);
         }
         depth--;
         advance();
+    }
+
+    private void skipToEnd(int endTag) throws IOException {
+        skipNewerBelow(Integer.MAX_VALUE);
+        if (tag != endTag) {
+            throw unexpected();
+        }
     }
 
     void expectEnd() {
@@ -99,7 +114,9 @@ final class FieldReader {
 
     /** Whether another element of a collection follows. The library's limit of 2 GiB counts anew for each. */
     boolean hasElement(int number) {
-        wire.resetSizeCounter();
+        if (isStream) {
+            wire.resetSizeCounter();
+        }
         return number() == number;
     }
 
@@ -120,25 +137,5 @@ final class FieldReader {
                         ? "field " + number() + " is unknown. Either a newer version has written it, or a component"
                                 + " with @Since has been removed, has another type, or was renamed without @StoredAs"
                         : "field " + number() + " is unknown, repeated or out of order");
-    }
-
-    /** Learns where the bytes are, which spares a copy of each command. Nothing that is decoded shares the array. */
-    private static final class InPlace extends OutputStream {
-
-        private static final byte[] NONE = {};
-
-        private byte[] array = NONE;
-        private int offset;
-
-        @Override
-        public void write(byte[] bytes, int from, int length) {
-            array = bytes;
-            offset = from;
-        }
-
-        @Override
-        public void write(int value) {
-            throw new UnsupportedOperationException("Bytes writes its array at once");
-        }
     }
 }

@@ -25,9 +25,6 @@ import java.util.StringJoiner;
  */
 final class RecordType implements ValueType {
 
-    private static final MethodHandle READ = method("read", methodType(Object.class, FieldReader.class));
-    private static final MethodHandle WRITE = method("write", methodType(void.class, FieldWriter.class, Object.class));
-
     /** A component that has no number yet. */
     private record Part(Label label, ValueType type) {}
 
@@ -48,14 +45,6 @@ final class RecordType implements ValueType {
         this.layout = layout;
     }
 
-    private static MethodHandle method(String name, MethodType type) {
-        try {
-            return MethodHandles.lookup().findVirtual(Component.class, name, type);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(e.toString(), e);
-        }
-    }
-
     void add(Label component, ValueType type) {
         for (Part part : parts) {
             if (part.label.name().equals(component.name())) {
@@ -74,15 +63,18 @@ final class RecordType implements ValueType {
                 .filter(each -> each.since() > 0 || each.type().newestVersion(new HashSet<>()) > 0)
                 .toList();
         for (Component component : stored.reversed()) {
-            writer = MethodHandles.foldArguments(writer, WRITE.bindTo(component));
+            writer = MethodHandles.foldArguments(writer, component.writer());
         }
         // Filters run from left to right, so the constructor's parameters are first put into the stored order.
+        List<MethodHandle> readers = stored.stream().map(Component::reader).toList();
+        MethodType sorted = methodType(
+                Object.class,
+                readers.stream().map(each -> each.type().returnType()).toArray(Class<?>[]::new));
         MethodHandle create = MethodHandles.permuteArguments(
-                layout.constructor().asType(MethodType.genericMethodType(stored.size())),
-                MethodType.genericMethodType(stored.size()),
+                layout.constructor().asType(layout.constructor().type().changeReturnType(Object.class)),
+                sorted,
                 declared.stream().mapToInt(stored::indexOf).toArray());
-        create = MethodHandles.filterArguments(
-                create, 0, stored.stream().map(READ::bindTo).toArray(MethodHandle[]::new));
+        create = MethodHandles.filterArguments(create, 0, readers.toArray(MethodHandle[]::new));
         reader = MethodHandles.permuteArguments(create, reader.type(), new int[stored.size()]);
     }
 
@@ -105,7 +97,7 @@ final class RecordType implements ValueType {
                     number,
                     part.label.since(),
                     part.type,
-                    layout.getters().get(i).asType(MethodType.genericMethodType(1)),
+                    layout.getters().get(i).asType(methodType(raw, Object.class)),
                     raw.isPrimitive() ? Array.get(Array.newInstance(raw, 1), 0) : null));
         }
         return components;
@@ -137,7 +129,6 @@ final class RecordType implements ValueType {
         try {
             int end = in.enter();
             Object value = (Object) reader.invokeExact(in);
-            in.skipNewerBelow(Integer.MAX_VALUE);
             in.leave(end);
             return value;
         } catch (IOException | Error e) {

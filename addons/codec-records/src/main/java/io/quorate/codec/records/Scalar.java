@@ -1,6 +1,7 @@
 package io.quorate.codec.records;
 
 import com.google.protobuf.WireFormat;
+import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,7 @@ enum Scalar implements ValueType {
             return value;
         }
     },
-    BYTES("bytes") {
+    BYTE_ARRAY("bytes") {
         @Override
         public void write(FieldWriter out, int number, Object value) throws IOException {
             out.wire.writeByteArray(number, (byte[]) value);
@@ -85,6 +86,19 @@ enum Scalar implements ValueType {
             byte[] value = in.wire.readByteArray();
             in.advance();
             return value;
+        }
+    },
+    BYTES("bytes") {
+        @Override
+        public void write(FieldWriter out, int number, Object value) throws IOException {
+            Bytes bytes = (Bytes) value;
+            InPlace place = InPlace.of(bytes);
+            out.wire.writeByteArray(number, place.array, place.offset, bytes.size());
+        }
+
+        @Override
+        public Object read(FieldReader in) throws IOException {
+            return Bytes.wrap((byte[]) BYTE_ARRAY.read(in));
         }
     },
     /**
@@ -143,13 +157,13 @@ enum Scalar implements ValueType {
         byte[] units = new byte[Math.multiplyExact(text.length(), Character.BYTES)];
         ByteBuffer.wrap(units).asCharBuffer().put(text);
         out.enter(number);
-        BYTES.write(out, 1, units);
+        BYTE_ARRAY.write(out, 1, units);
         out.leave(number);
     }
 
     private static String readUtf16(FieldReader in) throws IOException {
         int end = in.enter();
-        byte[] units = in.number() == 1 ? (byte[]) BYTES.read(in) : new byte[0];
+        byte[] units = in.number() == 1 ? (byte[]) BYTE_ARRAY.read(in) : new byte[0];
         in.leave(end);
         String text = ByteBuffer.wrap(units).asCharBuffer().toString();
         if (units.length % Character.BYTES != 0 || !hasLoneSurrogate(text)) {

@@ -34,7 +34,8 @@ final class StandardTypes {
             Float.class, Scalar.FLOAT,
             Double.class, Scalar.DOUBLE,
             String.class, Scalar.STRING,
-            byte[].class, Scalar.BYTES));
+            Bytes.class, Scalar.BYTES,
+            byte[].class, Scalar.BYTE_ARRAY));
 
     private static final StandardTypes ALL = new StandardTypes();
 
@@ -44,7 +45,6 @@ final class StandardTypes {
         asLong(Character.class, "char", c -> (long) c.charValue(), n -> (char) within(n, 0, Character.MAX_VALUE));
         asLong(LocalDate.class, "date", LocalDate::toEpochDay, LocalDate::ofEpochDay);
         asLong(LocalTime.class, "time", LocalTime::toNanoOfDay, LocalTime::ofNanoOfDay);
-        asBytes(Bytes.class, "bytes", Bytes::toByteArray, Bytes::wrap);
         asBytes(BigInteger.class, "bigint", BigInteger::toByteArray, BigInteger::new);
         asBytes(BigDecimal.class, "decimal", StandardTypes::bytesOf, StandardTypes::decimalOf);
         asBytes(UUID.class, "uuid", StandardTypes::bytesOf, StandardTypes::uuidOf);
@@ -101,7 +101,7 @@ final class StandardTypes {
     }
 
     private <T> void asBytes(Class<T> type, String shape, Function<T, byte[]> to, Function<byte[], T> from) {
-        byClass.put(type, new Converted<>(type, shape, byte[].class, Scalar.BYTES, to, from));
+        byClass.put(type, new Converted<>(type, shape, byte[].class, Scalar.BYTE_ARRAY, to, from));
     }
 
     private <T> void asLongs(Class<T> type, String shape, int count, Function<T, long[]> to, Function<long[], T> from) {

@@ -121,8 +121,10 @@ final class RunningReplica extends Replica {
     @Nullable
     ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
-        // The sessions refuse a command that is too large, and decoding would copy it first.
+        // The sessions refuse a command that is too large, and decoding would copy it first. With a version, they
+        // decode it themselves, to learn which one it requires.
         ConsensusError invalid = stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
+                        && !sessions.hasVersion()
                         && command.size() <= sessions.commandBytesMax()
                 ? code.get(() -> TypedAccess.problemOf(typed, command))
                 : null;

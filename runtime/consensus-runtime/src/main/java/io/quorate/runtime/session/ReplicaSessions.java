@@ -587,6 +587,11 @@ public final class ReplicaSessions implements AutoCloseable {
         return running().versioning.commandBytesMax();
     }
 
+    /** Whether the state machine declares a version. */
+    public boolean hasVersion() {
+        return deduplicator.context().own().isDeclared();
+    }
+
     /** As {@link Replica#versions}. */
     public MemberVersions versions() {
         return running().versioning.versions();

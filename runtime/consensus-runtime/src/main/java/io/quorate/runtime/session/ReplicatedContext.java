@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,6 +9,7 @@ import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.internal.CommandBoundary;
 import io.quorate.api.internal.FutureFailure;
@@ -132,7 +134,15 @@ final class ReplicatedContext implements GroupContext {
      * @throws ConsensusException if the state machine cannot tell
      */
     int requiredBy(Bytes command) {
-        return own.isDeclared() ? Math.max(0, ask(machine -> machine.requiredVersionOf(command))) : 0;
+        try {
+            return own.isDeclared() ? Math.max(0, ask(machine -> machine.requiredVersionOf(command))) : 0;
+        } catch (ConsensusException e) {
+            // A typed state machine can say whether its codec is the cause.
+            ConsensusError problem = state instanceof AbstractTypedStateMachine<?, ?> typed
+                    ? code.get(() -> TypedAccess.problemOf(typed, command))
+                    : null;
+            throw problem == null ? e : problem.asException();
+        }
     }
 
     /**
