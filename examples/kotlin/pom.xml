@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-api</artifactId>
+      <artifactId>codec-records</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

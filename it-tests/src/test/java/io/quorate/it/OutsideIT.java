@@ -35,6 +35,7 @@ class OutsideIT {
             "seats",
             "shards",
             "signups",
+            "stock",
             "store",
             "transfers",
             "transport");

@@ -3,6 +3,7 @@ package io.quorate.fuzz;
 import static java.util.Map.entry;
 
 import io.quorate.admin.page.HeaderParsers;
+import io.quorate.codec.records.RecordParsers;
 import io.quorate.kv.KvParsers;
 import io.quorate.kv.grpc.GrpcCallParsers;
 import io.quorate.kv.state.StateParsers;
@@ -35,6 +36,9 @@ class CommandsFuzzTest extends CombinedTarget {
                 entry('t', ThriftCallParsers.calls()),
                 entry('T', ThriftCallParsers.results()),
                 entry('F', ThriftCallParsers.frames()),
+                entry('c', RecordParsers.commands()),
+                entry('C', RecordParsers.results()),
+                entry('S', RecordParsers.snapshots()),
                 entry('h', HeaderParsers.headers()),
                 entry('r', HeaderParsers.recipients())));
     }

@@ -45,7 +45,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * commands to a group with the one, and then to a group with the other, so that both meet the same noise. The ratio of
  * the rates is {@code handMillis / recordsMillis}, or on a busy machine that of the process's CPU times.
  *
- * <p>Each group has three replicas of Raft, whose logs and network are in memory. So nothing hides the codec's cost.
+ * <p>Each group has three replicas of Raft, whose network is in memory. With their logs on a RAM disk, nothing hides
+ * the codec's cost.
  */
 @State(Scope.Thread)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -108,7 +109,6 @@ public class RecordsBench {
             Replica replica = Replica.builder(member.id(), members, folder.resolve(name + member.id()), till)
                     .engine("raft")
                     .transport("inmemory")
-                    .storage("memory")
                     .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
                     .start();
             opened.push(replica);

@@ -105,7 +105,7 @@ record Component(
         if (!in.isAt(number, WireFormat.WIRETYPE_VARINT)) {
             return (Integer) readPrimitive(in);
         }
-        long value = in.wire.readSInt64();
+        long value = in.readSigned();
         if (value != (int) value) {
             throw CodecException.at(place, new CodecException(value + " is no int"));
         }
@@ -117,7 +117,7 @@ record Component(
         if (!in.isAt(number, WireFormat.WIRETYPE_VARINT)) {
             return (Long) readPrimitive(in);
         }
-        long value = in.wire.readSInt64();
+        long value = in.readSigned();
         in.advance();
         return value;
     }
@@ -126,7 +126,7 @@ record Component(
         if (!in.isAt(number, WireFormat.WIRETYPE_FIXED64)) {
             return (Double) readPrimitive(in);
         }
-        double value = in.wire.readDouble();
+        double value = Double.longBitsToDouble(in.readFixed(Double.BYTES));
         in.advance();
         return value;
     }
@@ -136,7 +136,7 @@ record Component(
         if (!in.isAt(number, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
             return (String) readObject(in);
         }
-        String value = in.wire.readStringRequireUtf8();
+        String value = in.readUtf8();
         in.advance();
         return value;
     }

@@ -21,7 +21,8 @@ final class Elements {
     }
 
     static boolean hasNext(FieldReader in) {
-        return in.hasElement(VALUE) || in.number() == NULL;
+        int number = in.number();
+        return number == VALUE || number == NULL;
     }
 
     static @Nullable Object read(FieldReader in, ValueType type) throws IOException {

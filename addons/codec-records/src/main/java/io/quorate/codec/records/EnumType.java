@@ -64,7 +64,7 @@ final class EnumType implements ValueType {
     @Override
     public Object read(FieldReader in) throws IOException {
         in.expect(WireFormat.WIRETYPE_VARINT);
-        int number = Math.toIntExact(in.wire.readInt64());
+        int number = Math.toIntExact(in.readVarint());
         int index = Arrays.binarySearch(sortedNumbers, number);
         if (index < 0) {
             throw new CodecException(name + " has no constant with the number " + number

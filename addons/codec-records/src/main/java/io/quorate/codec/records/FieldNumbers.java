@@ -21,7 +21,7 @@ final class FieldNumbers {
 
     /** The number of a kind, or of a component with {@link Since}. */
     static int of(String name, String shape) {
-        return FIRST_HASHED | (crc(name) & 0xFF) << SHAPE_BITS | (crc(name + ":" + shape) & ((1 << SHAPE_BITS) - 1));
+        return FIRST_HASHED | ((crc(name) & 0xFF) << SHAPE_BITS) | (crc(name + ":" + shape) & ((1 << SHAPE_BITS) - 1));
     }
 
     /** Whether two numbers may stem from one name. It lets a message guess which record has changed. */

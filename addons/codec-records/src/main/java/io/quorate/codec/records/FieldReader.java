@@ -1,6 +1,5 @@
 package io.quorate.codec.records;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.quorate.api.Bytes;
 import java.io.IOException;
@@ -12,40 +11,31 @@ import java.io.InputStream;
  * <p>Fields are asked for in the order of their numbers. So one that is unknown, repeated or out of order is never
  * asked for, and is refused where its group should end.
  */
-final class FieldReader {
+final class FieldReader extends WireInput {
 
     /** The deepest nesting of groups. It is part of the format, so that no replica's stack decides what is valid. */
     static final int DEPTH_MAX = 200;
 
     private static final int TAG_TYPE_BITS = 3;
 
-    final CodedInputStream wire;
-
     /** Whether this is a result, in which the components of unknown versions are skipped. */
     final boolean skipsNewer;
-
-    private final boolean isStream;
 
     /** 0 at the end of the input. */
     private int tag;
 
     private int depth;
 
-    private FieldReader(CodedInputStream wire, boolean skipsNewer, boolean isStream) throws IOException {
-        this.wire = wire;
-        this.isStream = isStream;
+    FieldReader(Bytes bytes, boolean skipsNewer) throws IOException {
+        super(InPlace.of(bytes), bytes.size());
         this.skipsNewer = skipsNewer;
         advance();
     }
 
-    static FieldReader of(Bytes bytes, boolean skipsNewer) throws IOException {
-        InPlace source = InPlace.of(bytes);
-        return new FieldReader(
-                CodedInputStream.newInstance(source.array, source.offset, bytes.size()), skipsNewer, false);
-    }
-
-    static FieldReader of(InputStream in) throws IOException {
-        return new FieldReader(CodedInputStream.newInstance(in), false, true);
+    FieldReader(InputStream in) throws IOException {
+        super(in);
+        this.skipsNewer = false;
+        advance();
     }
 
     static CodecException tooDeep() {
@@ -53,7 +43,7 @@ final class FieldReader {
     }
 
     void advance() throws IOException {
-        tag = wire.readTag();
+        tag = readTag();
     }
 
     /** The number of the field; 0 at the end of a group or of the input. */
@@ -62,7 +52,7 @@ final class FieldReader {
     }
 
     boolean isAt(int number, int wireType) {
-        return tag == (number << TAG_TYPE_BITS | wireType);
+        return tag == ((number << TAG_TYPE_BITS) | wireType);
     }
 
     boolean has(int wireType) {
@@ -112,25 +102,34 @@ final class FieldReader {
         }
     }
 
-    /** Whether another element of a collection follows. The library's limit of 2 GiB counts anew for each. */
-    boolean hasElement(int number) {
-        if (isStream) {
-            wire.resetSizeCounter();
-        }
-        return number() == number;
-    }
-
     /** In a result, skips the unknown components with {@link Since} that precede this number. */
     void skipNewerBelow(int number) throws IOException {
         while (skipsNewer && number() >= FieldNumbers.FIRST_HASHED && number() < number) {
-            wire.skipField(tag);
-            advance();
+            skipField();
         }
+    }
+
+    private void skipField() throws IOException {
+        switch (WireFormat.getTagWireType(tag)) {
+            case WireFormat.WIRETYPE_VARINT -> readVarint();
+            case WireFormat.WIRETYPE_FIXED32 -> readFixed(Integer.BYTES);
+            case WireFormat.WIRETYPE_FIXED64 -> readFixed(Long.BYTES);
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> readBytes();
+            default -> {
+                int endTag = enter();
+                while (number() != 0) {
+                    skipField();
+                }
+                leave(endTag);
+                return;
+            }
+        }
+        advance();
     }
 
     private CodecException unexpected() {
         if (number() == 0) {
-            return new CodecException(tag == 0 ? "the bytes end too early" : "a group ends that has not begun");
+            return tag == 0 ? endsEarly() : new CodecException("a group ends that has not begun");
         }
         return new CodecException(
                 number() >= FieldNumbers.FIRST_HASHED

@@ -13,7 +13,7 @@ final class FieldWriter {
     /** The version with which no component is left out. */
     static final int ALL_VERSIONS = Integer.MAX_VALUE;
 
-    private static final int MEMORY_BUFFER_BYTES = 128;
+    private static final int KEY_BUFFER_BYTES = 64;
     private static final int STREAM_BUFFER_BYTES = 1 << 16;
 
     /** Writes some fields. */
@@ -34,13 +34,14 @@ final class FieldWriter {
         this.depth = depth;
     }
 
-    static Bytes toBytes(int version, Fields fields) throws IOException {
-        return toBytes(version, 0, fields);
+    /** @param expectedBytes a guess, with which the bytes are copied only once */
+    static Bytes toBytes(int version, int expectedBytes, Fields fields) throws IOException {
+        return toBytes(version, 0, Math.min(expectedBytes, STREAM_BUFFER_BYTES), fields);
     }
 
-    private static Bytes toBytes(int version, int depth, Fields fields) throws IOException {
+    private static Bytes toBytes(int version, int depth, int bufferBytes, Fields fields) throws IOException {
         Memory memory = new Memory();
-        new FieldWriter(CodedOutputStream.newInstance(memory, MEMORY_BUFFER_BYTES), version, depth).writeAll(fields);
+        new FieldWriter(CodedOutputStream.newInstance(memory, bufferBytes), version, depth).writeAll(fields);
         return Bytes.wrap(memory.array, 0, memory.size);
     }
 
@@ -50,7 +51,7 @@ final class FieldWriter {
 
     /** The bytes that these fields would have here. */
     Bytes preview(Fields fields) throws IOException {
-        return toBytes(version, depth, fields);
+        return toBytes(version, depth, KEY_BUFFER_BYTES, fields);
     }
 
     private void writeAll(Fields fields) throws IOException {

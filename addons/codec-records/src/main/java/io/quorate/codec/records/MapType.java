@@ -35,7 +35,7 @@ record MapType(Keys keys, ValueType values) implements ValueType {
     public Object read(FieldReader in) throws IOException {
         int end = in.enter();
         Map<@Nullable Object, @Nullable Object> map = keys.newMap(keys.readOrder(in));
-        while (in.hasElement(ENTRY)) {
+        while (in.number() == ENTRY) {
             int entryEnd = in.enter();
             int size = map.size();
             map.put(Elements.read(in, keys.type()), in.number() == VALUE ? values.read(in) : null);

@@ -106,7 +106,7 @@ public final class RecordCodec<T> implements Codec<T> {
     public Bytes encodeResult(T result, int versionInUse) {
         Objects.requireNonNull(result, "only a component, a result or an answer may be null");
         try {
-            return FieldWriter.toBytes(versionInUse, out -> root.writeRoot(out, result));
+            return root.encode(result, versionInUse);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot encode " + result.getClass().getName() + ": " + e, e);
@@ -127,7 +127,7 @@ public final class RecordCodec<T> implements Codec<T> {
     @SuppressWarnings("unchecked")
     private T read(Bytes bytes, boolean skipsNewer) {
         try {
-            return (T) root.readRoot(FieldReader.of(bytes, skipsNewer));
+            return (T) root.readRoot(new FieldReader(bytes, skipsNewer));
         } catch (CodecException e) {
             throw e;
         } catch (IOException | RuntimeException e) {

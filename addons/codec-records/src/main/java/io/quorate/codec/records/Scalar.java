@@ -18,7 +18,7 @@ enum Scalar implements ValueType {
         @Override
         public Object read(FieldReader in) throws IOException {
             in.expect(WireFormat.WIRETYPE_VARINT);
-            boolean value = in.wire.readBool();
+            boolean value = in.readVarint() != 0;
             in.advance();
             return value;
         }
@@ -55,7 +55,7 @@ enum Scalar implements ValueType {
         @Override
         public Object read(FieldReader in) throws IOException {
             in.expect(WireFormat.WIRETYPE_FIXED32);
-            float value = in.wire.readFloat();
+            float value = Float.intBitsToFloat((int) in.readFixed(Float.BYTES));
             in.advance();
             return value;
         }
@@ -69,7 +69,7 @@ enum Scalar implements ValueType {
         @Override
         public Object read(FieldReader in) throws IOException {
             in.expect(WireFormat.WIRETYPE_FIXED64);
-            double value = in.wire.readDouble();
+            double value = Double.longBitsToDouble(in.readFixed(Double.BYTES));
             in.advance();
             return value;
         }
@@ -83,7 +83,7 @@ enum Scalar implements ValueType {
         @Override
         public Object read(FieldReader in) throws IOException {
             in.expect(WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            byte[] value = in.wire.readByteArray();
+            byte[] value = in.readBytes();
             in.advance();
             return value;
         }
@@ -120,7 +120,7 @@ enum Scalar implements ValueType {
             if (!in.has(WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
                 return readUtf16(in);
             }
-            String value = in.wire.readStringRequireUtf8();
+            String value = in.readUtf8();
             in.advance();
             return value;
         }
@@ -139,7 +139,7 @@ enum Scalar implements ValueType {
 
     static long readLong(FieldReader in) throws IOException {
         in.expect(WireFormat.WIRETYPE_VARINT);
-        long value = in.wire.readSInt64();
+        long value = in.readSigned();
         in.advance();
         return value;
     }

@@ -68,7 +68,7 @@ public final class SnapshotCodec<T> {
     @SuppressWarnings("unchecked")
     public T load(DataInputStream in) throws IOException {
         try {
-            return (T) root.readRoot(FieldReader.of(new ChunkReader(in)));
+            return (T) root.readRoot(new FieldReader(new ChunkReader(in)));
         } catch (CodecException e) {
             throw new IOException("cannot load the snapshot: " + e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class StandardTypes {
                 LocalDateTime.class,
                 "datetime",
                 2,
-                time -> new long[] {time.toEpochSecond(ZoneOffset.UTC), time.getNano()},
+                time -> new long[] {time.toEpochSecond(ZoneOffset.UTC), time.get(ChronoField.NANO_OF_SECOND)},
                 n -> LocalDateTime.ofEpochSecond(n[0], nanos(n[1]), ZoneOffset.UTC));
         asLongs(
                 OffsetDateTime.class,

@@ -1,5 +1,6 @@
 package io.quorate.codec.records;
 
+import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -15,8 +16,26 @@ import java.util.TreeMap;
  */
 final class UnionType implements ValueType {
 
-    /** @param number 0 until the union is linked */
-    private record Kind(Class<?> raw, Label label, ValueType type, int number) {}
+    private static final class Kind {
+
+        final Class<?> raw;
+        final Label label;
+        final ValueType type;
+
+        /** 0 until the union is linked. */
+        int number;
+
+        /** Room for a recent value of this kind. Threads may race for it, since any size gives the same bytes. */
+        int expectedBytes = EXPECTED_BYTES_MIN;
+
+        Kind(Class<?> raw, Label label, ValueType type) {
+            this.raw = raw;
+            this.label = label;
+            this.type = type;
+        }
+    }
+
+    private static final int EXPECTED_BYTES_MIN = 64;
 
     private final String name;
     private final Map<Class<?>, Kind> byClass = new LinkedHashMap<>();
@@ -30,21 +49,31 @@ final class UnionType implements ValueType {
     }
 
     void add(Class<?> raw, Label label, ValueType type) {
-        byClass.putIfAbsent(raw, new Kind(raw, label, type, 0));
+        byClass.putIfAbsent(raw, new Kind(raw, label, type));
     }
 
     void link() {
-        byClass.replaceAll((raw, kind) ->
-                new Kind(raw, kind.label, kind.type, FieldNumbers.of(kind.label.name(), kind.type.shape(List.of()))));
         Map<Integer, Kind> byNumber = new TreeMap<>();
         for (Kind kind : byClass.values()) {
+            kind.number = FieldNumbers.of(kind.label.name(), kind.type.shape(List.of()));
             Kind other = byNumber.put(kind.number, kind);
             if (other != null) {
                 throw other.label.clashWith(kind.label);
             }
         }
         kinds = byNumber.values().toArray(Kind[]::new);
-        sortedNumbers = Arrays.stream(kinds).mapToInt(Kind::number).toArray();
+        sortedNumbers = Arrays.stream(kinds).mapToInt(kind -> kind.number).toArray();
+    }
+
+    /** @param version components of later ones are left out */
+    Bytes encode(Object value, int version) throws IOException {
+        Kind kind = kindOf(value);
+        int expected = kind.expectedBytes;
+        Bytes bytes = FieldWriter.toBytes(version, expected, out -> kind.type.write(out, kind.number, value));
+        if (bytes.size() > expected || bytes.size() + EXPECTED_BYTES_MIN < expected / 2) {
+            kind.expectedBytes = (int) Math.min(Integer.MAX_VALUE, EXPECTED_BYTES_MIN + bytes.size() * 9L / 8);
+        }
+        return bytes;
     }
 
     void writeRoot(FieldWriter out, Object value) throws IOException {

@@ -161,7 +161,7 @@ class FormatTest {
         assertRefused("Reserve.count: 4294967296 is no int", BEGIN, "088080808020", END);
         assertRefused("UTF-8", BEGIN, COUNT, "1201ff", END);
         assertRefused("must be UTF-8", BEGIN, COUNT, "130a02004114", END);
-        assertRefused("ended unexpectedly", BEGIN, COUNT, "12ffffffff07", END);
+        assertRefused("end too early", BEGIN, COUNT, "12ffffffff07", END);
         assertRefused("end too early", BEGIN, COUNT, SEAT);
         assertRefused("more bytes follow", BEGIN, COUNT, END, COUNT);
     }
