@@ -12,7 +12,7 @@ import java.io.DataOutputStream
 
 enum class Speed { SLOW, @Since(3) FAST }
 
-sealed class Order<R> : Command<R> {
+sealed class Order<R : Any> : Command<R> {
     data class Place(
         val id: Id,
         private val secret: String,

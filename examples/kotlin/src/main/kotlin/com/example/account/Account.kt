@@ -8,7 +8,7 @@ import io.quorate.codec.records.SnapshotCodec
 import java.io.DataInputStream
 import java.io.DataOutputStream
 
-sealed interface AccountCommand<R> : Command<R>
+sealed interface AccountCommand<R : Any> : Command<R>
 
 data class Book(val amount: Long, @Since(2) val memo: String? = null) : AccountCommand<Long>
 

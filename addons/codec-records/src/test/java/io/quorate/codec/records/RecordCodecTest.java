@@ -115,8 +115,6 @@ class RecordCodecTest {
         assertThat(again(RecordCodec.of(DayOfWeek.class), DayOfWeek.MONDAY)).isEqualTo(DayOfWeek.MONDAY);
     }
 
-    record Generic(Outcome<Order> outcome, Done<List<? extends Order>> done, String... unsupported) {}
-
     record Resolved(Outcome<Order> outcome, Done<List<? extends Order>> done) {}
 
     @Test
@@ -222,6 +220,7 @@ class RecordCodecTest {
     @Test
     void refusesTypesWhenTheCodecIsMade() {
         record Old(List<Date> days) {}
+        record Table(List<String[]> rows) {}
         record Loose(Object value) {}
         record Open(Shape shape) {}
         record Zoned(ZonedDateTime at) {}
@@ -235,7 +234,7 @@ class RecordCodecTest {
         assertRefused(Loose.class, "Loose.value cannot be stored with the type Object: name its type");
         assertRefused(Open.class, "Open.shape cannot be stored with the type Shape: make it sealed");
         assertRefused(Zoned.class, "use an OffsetDateTime");
-        assertRefused(Generic.class, "Generic.unsupported cannot be stored with the type String[]: use a List");
+        assertRefused(Table.class, "Table.rows cannot be stored with the type String[]: use a List");
         assertRefused(Linked.class, "its order would be lost");
         assertRefused(Unsorted.class, "implement Comparable");
         assertRefused(ByArray.class, "use Bytes");
