@@ -3,7 +3,7 @@ package io.quorate.api;
 /**
  * Reports that the {@code execute} of a {@link TypedStateMachine} or a {@link TransactionalStateMachine} threw an
  * exception for a command, or that the command has {@linkplain FailedCommands failed at every member}. The message is
- * that of the original exception.
+ * that of the original exception. A {@link NamedQuery} that throws is reported in the same way.
  *
  * <p>The command has no effect, with one exception: if a state in memory rejects it with an ordinary exception, what it
  * has changed before that stays changed, on every replica.

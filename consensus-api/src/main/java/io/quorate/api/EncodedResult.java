@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * What a typed state machine has answered to a command or a query. Internal.
  *
  * @param body what {@link Kind} says
+ * @param cause what was thrown, if that was in this process
  * @hidden
  */
-public record EncodedResult(Kind kind, Bytes body) {
+public record EncodedResult(Kind kind, Bytes body, @Nullable Throwable cause) {
 
     /**
      * The first byte of a stored result. Internal.
@@ -38,6 +39,10 @@ public record EncodedResult(Kind kind, Bytes body) {
 
     public static final EncodedResult NULL = new EncodedResult(Kind.NULL, Bytes.EMPTY);
 
+    public EncodedResult(Kind kind, Bytes body) {
+        this(kind, body, null);
+    }
+
     public static EncodedResult value(Bytes encoded) {
         return new EncodedResult(Kind.VALUE, encoded);
     }
@@ -48,7 +53,7 @@ public record EncodedResult(Kind kind, Bytes body) {
 
     static EncodedResult thrown(Throwable cause) {
         String type = cause.getClass().getName();
-        return thrown(type, Objects.toString(cause.getMessage(), type));
+        return new EncodedResult(Kind.THROWN, thrown(type, Objects.toString(cause.getMessage(), type)).body, cause);
     }
 
     public static EncodedResult lost(String reason) {
@@ -96,7 +101,11 @@ public record EncodedResult(Kind kind, Bytes body) {
     /** The exception of a result of the kind {@link Kind#THROWN}. */
     public CommandFailedException exception() {
         String[] typeAndMessage = body.toUtf8().split(" ", 2);
-        return new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
+        CommandFailedException failure = new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
+        if (cause != null) {
+            failure.initCause(cause);
+        }
+        return failure;
     }
 
     /** As {@link AbstractTypedStateMachine#decodeResult}. */

@@ -5,11 +5,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EncodedResult;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NamedQuery;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
+import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
 import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
@@ -24,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes commands, and decodes their results as callbacks. */
+/** Encodes commands and named queries, and decodes their results as callbacks. */
 final class TypedView<C, R> extends TypedReplica<C, R> {
 
     private static final Duration CAUSE_WAIT_MAX = Duration.ofSeconds(1);
@@ -77,11 +79,9 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
             PendingCommand.Kind<E> kind, @Nullable String key, C command, Function<E, D> decode) {
         Bytes encoded;
         try {
-            encoded = replica.code().get(() -> state.encodeCommand(command));
+            encoded = replica.code().get(() -> Objects.requireNonNull(state.encodeCommand(command)));
         } catch (RuntimeException e) {
-            Throwable cause = FutureFailure.of(e);
-            return CompletableFuture.failedStage(
-                    new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
+            return refusal(e);
         }
         return new Decoded<>(encoded, decode).submit(kind, key);
     }
@@ -133,7 +133,81 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
 
     @Override
     public <A extends @Nullable Object, V> CompletionStage<V> query(NamedQuery<A, V> query, A argument) {
-        return replica.read(() -> state.answerQuery(query, argument));
+        return ask(query, argument, replica::read, answer -> answer.decodeAnswer(query.results()));
+    }
+
+    @Override
+    public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryWithPosition(
+            ReadMode mode, NamedQuery<A, V> query, A argument) {
+        boolean isAvailable =
+                mode.needs().map(replica.engine().capabilities()::contains).orElse(true);
+        ReadMode served = isAvailable ? mode : ReadMode.LINEARIZABLE;
+        return askWithPosition(query, argument, bound -> replica.readWithPosition(served, bound));
+    }
+
+    @Override
+    public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryAt(
+            Position position, NamedQuery<A, V> query, A argument) {
+        Objects.requireNonNull(position, "position");
+        return askWithPosition(query, argument, bound -> replica.readAt(position, bound));
+    }
+
+    private <A extends @Nullable Object, V> CompletionStage<Positioned<V>> askWithPosition(
+            NamedQuery<A, V> query,
+            A argument,
+            Function<Supplier<EncodedResult>, CompletionStage<Positioned<EncodedResult>>> read) {
+        return ask(
+                query,
+                argument,
+                read,
+                answer -> new Positioned<>(answer.value().decodeAnswer(query.results()), answer.position()));
+    }
+
+    /**
+     * Runs a query by its name and through its codecs, as for a remote caller, so that both get the same answers and
+     * errors. The answer is decoded once the query has left the state.
+     */
+    private <A extends @Nullable Object, E, D> CompletionStage<D> ask(
+            NamedQuery<A, ?> query,
+            A argument,
+            Function<Supplier<EncodedResult>, CompletionStage<E>> read,
+            Function<E, D> decode) {
+        String name = query.name();
+        Supplier<EncodedResult> bound;
+        try {
+            bound = replica.code()
+                    .get(() -> state.bindQuery(name, query.arguments().encode(argument)));
+        } catch (RuntimeException e) {
+            return refusal(e);
+        }
+        CompletableFuture<E> encoded = read.apply(bound).toCompletableFuture();
+        CompletableFuture<D> decoded = encoded.handle((answer, failure) -> {
+            if (failure != null) {
+                throw failureOfQuery(failure);
+            }
+            return replica.code().get(() -> decode.apply(answer));
+        });
+        // A caller who gives up withdraws the query.
+        decoded.whenComplete((value, failure) -> encoded.cancel(false));
+        return decoded;
+    }
+
+    /** A mismatch is the caller's fault, a foreign position, unless it is why this replica has stopped. */
+    private RuntimeException failureOfQuery(Throwable failure) {
+        return FutureFailure.of(failure) instanceof ConsensusException refused
+                        && refused.error() instanceof ConsensusError.Mismatch mismatch
+                        && replica.failure().isEmpty()
+                ? new ConsensusError.Invalid(mismatch.message()).asException()
+                : FutureFailure.unchecked(failure);
+    }
+
+    /** Fails a call whose command or argument was not accepted. */
+    private static <D> CompletionStage<D> refusal(RuntimeException thrown) {
+        Throwable cause = FutureFailure.of(thrown);
+        return CompletableFuture.failedStage(
+                cause instanceof ConsensusException known && known.error() instanceof ConsensusError.Invalid
+                        ? known
+                        : new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
     }
 
     @Override
