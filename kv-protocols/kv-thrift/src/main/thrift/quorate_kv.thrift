@@ -564,6 +564,7 @@ struct StatusReply {
   // in progress.
   46: string engine_change
   // The engine in the node's config. After an engine change, the running engine may differ.
+  // Empty from an application's replica up to 0.6.0.
   47: string configured_engine
   // How far the node's clock is ahead of or behind the clocks of most nodes; 0 if the offset is
   // within tolerance.
@@ -607,6 +608,9 @@ struct StatusReply {
   180: list<RunningOperation> operations
   // Present only in the status of an application's replica of a release after 0.6.0.
   190: optional FailedCommandStatus failed_commands
+  // Whether the transport between the nodes uses TLS; during a change of the transport, whether both
+  // ports do. Absent from a standalone node, and from nodes up to 0.6.0.
+  200: optional bool transport_tls
 }
 
 struct SetFaultRequest {

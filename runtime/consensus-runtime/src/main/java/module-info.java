@@ -58,6 +58,7 @@ module io.quorate.runtime {
 
     uses io.quorate.runtime.backup.BackupSchedulerProvider;
     uses io.quorate.runtime.replica.AdminPortProvider;
+    uses io.quorate.runtime.replica.ProxyResolver;
 
     provides io.quorate.api.ReplicaRuntime with
             io.quorate.runtime.replica.HostedReplicaRuntime;

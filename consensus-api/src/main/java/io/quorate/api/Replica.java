@@ -181,6 +181,15 @@ public abstract class Replica implements AutoCloseable {
     public abstract HistoryStatus history();
 
     /**
+     * The engine that the builder or the config has named for a new group. If {@link #engine} runs another, name that
+     * one there, or {@linkplain GroupAdmin#changeEngine change the engine}.
+     */
+    public abstract String configuredEngine();
+
+    /** The transport, and whether it uses TLS. Never blocks. */
+    public abstract TransportStatus transport();
+
+    /**
      * How far the change of the transport is; empty unless this replica was started with
      * {@linkplain ReplicaBuilder#transportChange one}. For a group of a {@link ReplicaNode}, ask
      * {@linkplain ReplicaNode#transportChange the node} instead. Never blocks.

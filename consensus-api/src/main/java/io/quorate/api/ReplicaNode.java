@@ -190,6 +190,9 @@ public abstract class ReplicaNode implements AutoCloseable {
     /** The history that this node shares with its peers, for all its groups. It has none until it has met a peer. */
     public abstract HistoryStatus history();
 
+    /** As {@link Replica#transport}. */
+    public abstract TransportStatus transport();
+
     /** As {@link Replica#transportChange}, for this node and its peers. */
     public abstract Optional<TransportChangeStatus> transportChange();
 

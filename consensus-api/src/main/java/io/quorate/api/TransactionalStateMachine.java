@@ -135,7 +135,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      * @throws java.util.concurrent.CompletionException for a checked exception of the query; a read then fails with
      *     that exception itself
      */
-    public final <V extends @Nullable Object> V query(TransactionalStore.Query<T, V> query) {
+    // Not final, so that a proxy forwards it to the object that has the store.
+    public <V extends @Nullable Object> V query(TransactionalStore.Query<T, V> query) {
         Running<T> here = runningHere();
         try {
             T open = here == null ? reading.get() : here.transaction;

@@ -22,6 +22,7 @@ import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.TransportStatus;
 import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
@@ -68,6 +69,7 @@ class TransportChangeTest {
             roll(group, four.subList(0, 3), 1);
             await(() -> isSafe(2, group.replica(1).transportChange()));
             assertThat(group.replica(1).concerns()).extracting(Concern::kind).contains("transport-change");
+            assertThat(group.replica(1).transport()).isEqualTo(new TransportStatus(old, false));
 
             roll(group, four.subList(0, 1), 2, four.subList(0, 3));
             group.startListing(4, four);
@@ -84,6 +86,7 @@ class TransportChangeTest {
             for (int id = 1; id <= 4; id++) {
                 assertThat(group.commandsAt(id)).isEqualTo(submitted);
                 assertThat(group.replica(id).transportChange()).isEmpty();
+                assertThat(group.replica(id).transport()).isEqualTo(new TransportStatus("grpc", true));
             }
         }
     }

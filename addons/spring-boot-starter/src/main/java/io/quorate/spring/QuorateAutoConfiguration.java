@@ -10,6 +10,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
+import io.quorate.runtime.group.Group;
 import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -103,8 +105,20 @@ public class QuorateAutoConfiguration {
     @Bean(destroyMethod = "")
     @ConditionalOnBean(AbstractTypedStateMachine.class)
     @ConditionalOnMissingBean({TypedReplica.class, GroupStateMachines.class})
-    <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, AbstractTypedStateMachine<C, R> state) {
+    <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica) {
+        // The bean itself may be a JDK proxy, which has only the interfaces of its class.
+        @SuppressWarnings("unchecked")
+        AbstractTypedStateMachine<C, R> state =
+                (AbstractTypedStateMachine<C, R>) Group.of(replica).context().stateMachine();
         return replica.typed(state);
+    }
+
+    /** Takes the replicas, so that it begins only once they have started. */
+    @Lazy(false)
+    @Bean(destroyMethod = "close")
+    @ConditionalOnBooleanProperty(name = "spring.main.keep-alive", matchIfMissing = true)
+    KeepAlive quorateKeepAlive(Replicas started) {
+        return new KeepAlive();
     }
 
     /** Excludes {@link Election} beans from lazy initialization, so that they run even if no bean uses them. */

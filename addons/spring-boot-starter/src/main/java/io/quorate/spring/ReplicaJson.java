@@ -8,6 +8,7 @@ import io.quorate.api.NodeStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateComparison;
+import io.quorate.api.TransportStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -32,6 +33,15 @@ final class ReplicaJson {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", status.node().value());
         details.put("engine", status.engine());
+        String configured = replica.configuredEngine();
+        details.put("configuredEngine", configured);
+        if (!configured.equals(status.engine())) {
+            details.put(
+                    "engineAdvice",
+                    "set quorate.engine to %s, or run the operation switch-engine with %s"
+                            .formatted(status.engine(), configured));
+        }
+        putTransport(replica.transport(), details);
         details.put("leading", status.leading());
         status.leader().ifPresent(leader -> details.put("leader", leader.value()));
         details.put("epoch", status.epoch());
@@ -68,6 +78,11 @@ final class ReplicaJson {
                     details.put("group", worst.getKey());
                     return details;
                 });
+    }
+
+    private static void putTransport(TransportStatus transport, Map<String, Object> details) {
+        details.put("transport", transport.name());
+        details.put("transportTls", transport.hasTls());
     }
 
     private static void putConcerns(List<Concern> concerns, Map<String, Object> details) {
@@ -120,6 +135,7 @@ final class ReplicaJson {
         details.put("leaderless", status.leaderless());
         details.put("asleep", status.asleep());
         details.put("failed", status.failed());
+        putTransport(node.transport(), details);
         worstBackup(node).ifPresent(backup -> details.put("backup", backup));
         List<Concern> concerns = new ArrayList<>(node.history().concerns());
         node.transportChange().ifPresent(change -> concerns.add(change.concern()));

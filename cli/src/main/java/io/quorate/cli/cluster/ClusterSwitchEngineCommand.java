@@ -10,6 +10,7 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.ClusterEngine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.health.ConfigSummary;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,9 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         for (int node : pending) {
             out().printf("node %s has not confirmed it yet; it follows by itself when it runs%n", node);
         }
-        EngineText.configAdvice(nodes.replies().values(), after.name()).ifPresent(out()::println);
+        ConfigSummary configs = new ConfigSummary(nodes.replies().values());
+        if (!configs.enginesOtherThan(after.name()).isEmpty()) {
+            out().println("before the next start, " + configs.howToName(after.name()));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.kv.health.ConfigSummary;
 import io.quorate.kv.v1.StatusReply;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +28,9 @@ final class EngineText {
         List<String> lines = new ArrayList<>();
         lines.add("engine " + newest.getEngine() + ", generation " + newest.getGeneration());
         nodes.forEach(node -> progress(node, newest.getGeneration()).ifPresent(lines::add));
-        configAdvice(nodes, newest.getEngine()).ifPresent(lines::add);
+        ConfigSummary configs = new ConfigSummary(nodes);
+        configs.otherEngines().forEach(other -> lines.add(other.problem()));
+        lines.addAll(configs.unknownEngines());
         return lines;
     }
 
@@ -47,17 +50,5 @@ final class EngineText {
                         : "";
         };
         return activity.isEmpty() ? Optional.empty() : Optional.of("node " + node.getNode() + " " + activity);
-    }
-
-    /** Advice to update the config, if a node's config names another engine than the one running. */
-    static Optional<String> configAdvice(Collection<StatusReply> nodes, String engine) {
-        for (StatusReply node : nodes) {
-            String name = node.getConfiguredEngine();
-            if (!name.isEmpty() && !name.equals(engine)) {
-                return Optional.of("the config named %s at the start: set consensus.engine = \"%s\" there"
-                        .formatted(name, engine));
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -8,6 +8,8 @@ import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.TypedName;
 import io.quorate.kv.health.ClusterVerdict;
+import io.quorate.kv.health.Concern;
+import io.quorate.kv.health.ConfigSummary;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.v1.FrontEndStatus;
@@ -84,6 +86,9 @@ final class StatusText {
         }
         if (clusters.size() == 1) {
             Consumer<String> print = line -> out.println(TypedName.in(endpoints.inNamespace(line)));
+            for (Concern other : new ConfigSummary(nodes.replies().values()).otherEngines()) {
+                print.accept(other.advice(endpoints.sameCluster()));
+            }
             remedies(nodes, endpoints.sameCluster()).forEach(print);
             advice(nodes, endpoints.target()::canRestart, endpoints.target()::isWiped, endpoints.sameCluster())
                     .ifPresent(print);
@@ -169,6 +174,7 @@ final class StatusText {
                         .filter(columns::containsKey)
                         .toArray(String[]::new));
         EngineText.lines(replies.values()).forEach(out::println);
+        new ConfigSummary(replies.values()).transports().forEach(out::println);
         replies.values().stream()
                 .map(StatusReply::getApplicationVersionInUse)
                 .filter(version -> version > 0)

@@ -131,7 +131,13 @@ class ClusterCommandTest {
 
             Cli again = cluster.cluster("switch-engine", "paxos", "--set", "quorum=simple:2,2", "--json");
             assertThat(again.out()).contains("\"changed\":false", "\"pending\":[]");
-            assertThat(cluster.cluster("status").out()).contains("engine paxos, generation 1");
+            assertThat(cluster.cluster("status").out())
+                    .contains(
+                            "healthy: ",
+                            "engine paxos, generation 1",
+                            "with the engine raft in the config, but paxos runs",
+                            " without TLS",
+                            "or change the engine: quorate cluster switch-engine raft --endpoints ");
         }
     }
 

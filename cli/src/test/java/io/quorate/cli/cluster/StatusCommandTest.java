@@ -54,7 +54,7 @@ class StatusCommandTest {
             cluster.stop(lost);
             Cli some = Cli.run("status", "--endpoints", there, "--timeout", "30");
             assertThat(some.exit()).isZero();
-            assertThat(some.lines()).hasSize(10).allMatch(line -> line.length() <= 80);
+            assertThat(some.lines()).hasSize(11).allMatch(line -> line.length() <= 80);
             assertThat(some.lines())
                     .contains("engine mock, generation 0")
                     .endsWith("see why: quorate cluster explain --endpoints " + there);

@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.json.StatusJson;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.io.PrintWriter;
@@ -54,6 +55,36 @@ class StatusTextTest {
         assertThat(lines(replies(replica(1), replica(2))))
                 .contains("node role lag heard library data free address", "2 follower 0 now 0.4.0 2.0 kB - host2:7100")
                 .anyMatch(line -> line.matches("3 down .* host3:7100"));
+    }
+
+    private static StatusReply.Builder started(int node, String engine, boolean hasTls) {
+        return replica(node)
+                .setEngine("raft")
+                .setConfiguredEngine(engine)
+                .setTransport("grpc")
+                .setTransportTls(hasTls);
+    }
+
+    @Test
+    void transportNamesItsNodesUnlessItHoldsForAllMembers() {
+        assertThat(lines(replies(started(1, "raft", true), started(2, "raft", true), started(3, "raft", true))))
+                .endsWith("engine raft, generation 0", "transport grpc with TLS");
+        assertThat(lines(replies(started(1, "raft", true), started(2, "raft", true))))
+                .endsWith("transport grpc with TLS at nodes 1 and 2");
+    }
+
+    @Test
+    void configsThatDifferOrAreNotReportedAreNamed() {
+        StatusReply.Builder old = replica(3).setEngine("raft").setTransport("grpc");
+
+        assertThat(lines(replies(started(1, "paxos", true), started(2, "raft", false), old)))
+                .endsWith(
+                        "node 1 started with the engine paxos in the config, but raft runs",
+                        "the engine in the config is unknown at node 3",
+                        "transport grpc with TLS at node 1",
+                        "transport grpc without TLS at node 2",
+                        "transport grpc, TLS unknown at node 3");
+        assertThat(StatusJson.of("", old.build()).toString()).contains("\"transportTls\":null");
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class StatusJson {
                 .put("firstEngine", reply.getFirstEngine())
                 .put("configuredEngine", reply.getConfiguredEngine())
                 .put("transport", reply.getTransport())
+                .put("transportTls", reply.hasTransportTls() ? reply.getTransportTls() : null)
                 .put("storage", reply.getStorage())
                 .put("store", reply.getStore())
                 .put("health", reply.getHealth())

@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.health.ConfigSummary;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.LinkStatus;
@@ -54,6 +55,7 @@ final class Advice {
         addStarts(lost);
         verdict.nodes().forEach(this::add);
         verdict.concerns().forEach(this::add);
+        new ConfigSummary(replies).otherEngines().forEach(this::add);
         if (verdict.state() == State.NO_QUORUM && verdict.nodes().size() > 1) {
             advice.put(
                     "If the others are lost for good, go on with what is left. Writes may be lost:",

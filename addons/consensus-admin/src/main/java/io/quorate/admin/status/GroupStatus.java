@@ -65,7 +65,8 @@ public final class GroupStatus {
         StatusReply.Builder status = StatusReply.newBuilder()
                 .setNode(replica.engine().status().node().value())
                 .setCluster(Group.of(replica).context().cluster().name())
-                .setMode(MODE);
+                .setMode(MODE)
+                .setConfiguredEngine(replica.configuredEngine());
         member.addTo(status);
         replica.failure().ifPresent(failure -> addFailure(status, failure));
         addVersions(status, replica.versions());

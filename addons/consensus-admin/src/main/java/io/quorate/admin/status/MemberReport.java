@@ -93,6 +93,7 @@ public final class MemberReport {
                 .setRole(status.role())
                 .setSnapshotPosition(status.snapshotPosition())
                 .setQuorum(engine.quorum())
+                .setTransportTls(group.context().transport().tls().isOn())
                 .setDownAfterMillis(
                         ClusterHealth.downAfter(group.engineSettings()).toMillis())
                 .putAllCounters(engine.counters())

@@ -1,7 +1,7 @@
 // The verdict on the cluster, the advice, a card for each node, and the backups.
 
 import { byId, element, show, showAttribute } from "./dom.js";
-import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, withTimes } from "./words.js";
+import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, transport, withTimes } from "./words.js";
 
 const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", waiting: "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
 const SIGNS = { good: "✓", warn: "!", bad: "✕" };
@@ -145,7 +145,9 @@ function present(member, node, leader) {
     leader === member.node || leader === 0 ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
     // This node has just responded, so its last contact with peers matters only if it is cut off.
     ["last contact", ago(member.condition === "cut off" ? member.sinceContactMillis : 0)],
-    ["engine", node.engine + (STEPS[node.engineChange] || "")]];
+    ["engine", node.engine + (STEPS[node.engineChange] || "")],
+    ...node.configuredEngine === node.engine ? [] : [["in the config", node.configuredEngine || "unknown"]],
+    ["transport", transport(node)]];
   return [
     ...node.mode === "standalone" ? [] : inCluster,
     ...isApplication(node) ? [] : [["keys", number(keys(node))]],

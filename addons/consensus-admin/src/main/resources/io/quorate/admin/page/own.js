@@ -1,11 +1,11 @@
 // The details of the node that serves this page: its explanation, figures and links.
 
 import { byId, element, show } from "./dom.js";
-import { bytes, capital, count, duration, isApplication, number } from "./words.js";
+import { bytes, capital, count, duration, isApplication, number, transport } from "./words.js";
 
 export function showOwn(node) {
   const parts = node.mode === "standalone" ? { store: node.store }
-    : { engine: node.engine, transport: node.transport, storage: node.storage, ...isApplication(node) ? {} : { store: node.store } };
+    : { engine: node.engine, "engine in the config": node.configuredEngine, transport: transport(node), storage: node.storage, ...isApplication(node) ? {} : { store: node.store } };
   document.querySelectorAll(".of-server").forEach(part => part.hidden = isApplication(node));
   byId("config").hidden ||= node.namespace !== undefined;
   show(byId("own-title"), `Node ${node.node} in detail`);

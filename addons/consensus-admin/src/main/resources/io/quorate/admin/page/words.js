@@ -66,6 +66,9 @@ export const newest = cluster => cluster.nodes.filter(node => node.role !== unde
 /** Whether a node is an application's replica, which has no keys, no store and no client protocols. */
 export const isApplication = node => node.mode === "application";
 
+/** A node's transport. Nodes up to 0.6.0 do not say whether it uses TLS. */
+export const transport = node => node.transport + ({ true: " with TLS", false: " without TLS" }[node.transportTls] ?? ", TLS unknown");
+
 /** The status of the node that serves this page. */
 export const asked = cluster => cluster.nodes.find(node => node.node === cluster.asked);
 

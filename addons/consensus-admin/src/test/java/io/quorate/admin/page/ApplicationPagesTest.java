@@ -85,6 +85,28 @@ class ApplicationPagesTest {
     }
 
     @Test
+    void configuredEngineThatDoesNotRunIsShownWithItsRemedyAndHarmsNoHealth() throws Exception {
+        try (ShownApplication application = new ShownApplication(folder, 1, Optional.empty())) {
+            application
+                    .startReplica(1, "raft")
+                    .read(() -> true)
+                    .toCompletableFuture()
+                    .join();
+            application.stop(1);
+            application.startReplica(1, "paxos");
+
+            await(() -> state(application.json(1, "/cluster")).equals("healthy"));
+            await(() -> application.get(1, "/health/ready").statusCode() == 200);
+            assertThat(application.get(1, "/status").body())
+                    .contains("\"engine\":\"raft\"", "\"configuredEngine\":\"paxos\"", "\"transportTls\":false");
+            assertThat(application.json(1, "/cluster").get("advice").toString())
+                    .contains(
+                            "Node 1 started with the engine paxos in the config, but raft runs. Name raft in the config",
+                            "quorate cluster switch-engine paxos --endpoints localhost:7201");
+        }
+    }
+
+    @Test
     void concernDegradesAndFailureEndsLiveness() throws Exception {
         try (ShownApplication application = new ShownApplication(folder, 1, Optional.empty())) {
             Replica replica = application.startReplica(1, "raft");

@@ -156,7 +156,7 @@ public final class ChangeWatch {
     }
 
     private String target() {
-        boolean hasTls = !transport.second.tls().certificates().isEmpty();
+        boolean hasTls = transport.second.tls().isOn();
         return TypedText.word(transport.change.transport()) + (hasTls ? " with TLS" : " without TLS");
     }
 

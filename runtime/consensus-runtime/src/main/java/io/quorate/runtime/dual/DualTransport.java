@@ -137,7 +137,8 @@ public final class DualTransport implements Transport {
                 Stream.concat(ofMain.certificates().stream(), ofSecond.certificates().stream())
                         .distinct()
                         .toList(),
-                ofMain.problem().or(ofSecond::problem));
+                ofMain.problem().or(ofSecond::problem),
+                ofMain.isOn() && ofSecond.isOn());
     }
 
     /** Closes both at the same time, since each may take all the time that a transport has. */

@@ -13,6 +13,7 @@ import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.runtime.Invariant;
@@ -499,6 +500,10 @@ public final class GroupNode implements AutoCloseable {
 
     public Optional<TransportChangeStatus> transportChange() {
         return gate.transportChange();
+    }
+
+    public TlsStatus tls() {
+        return gate.tls();
     }
 
     public List<PeerLink> links() {

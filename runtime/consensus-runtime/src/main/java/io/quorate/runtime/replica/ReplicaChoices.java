@@ -68,7 +68,7 @@ final class ReplicaChoices extends ReplicaBuilder {
         this.self = self;
         this.members = Membership.initial(members);
         this.folder = folder;
-        this.stateMachine = stateMachine;
+        this.stateMachine = Proxies.resolve(stateMachine);
     }
 
     @Override
@@ -223,7 +223,10 @@ final class ReplicaChoices extends ReplicaBuilder {
     private Replica open(ReplicaPlan plan, OpenParts parts) {
         Optional<AdminPortProvider.Port> port = ports.open(self, plan.transport(), plan.storage(), folder, engineLimits)
                 .map(parts::add);
-        Replica replica = new RunningReplica(parts.add(new SingleGroupHost(plan).start()), stateMachine, parts);
+        RunningReplica.Configured configured = new RunningReplica.Configured(
+                plan.engine().name(), plan.transport().name());
+        Replica replica =
+                new RunningReplica(parts.add(new SingleGroupHost(plan).start()), stateMachine, configured, parts);
         port.ifPresent(opened -> parts.add(opened).serve(replica));
         return replica;
     }

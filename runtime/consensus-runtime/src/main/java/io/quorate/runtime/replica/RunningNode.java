@@ -17,6 +17,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.TransportStatus;
 import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeReplacement;
@@ -55,6 +56,7 @@ final class RunningNode extends ReplicaNode {
     private final NodeId self;
     private final TransportProvider transports;
     private final @Nullable String defaultEngine;
+    private final RunningReplica.Configured configured;
     private final ElectionThreads elections;
     private final Optional<AdminPortProvider.Port> adminPort;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
@@ -87,6 +89,7 @@ final class RunningNode extends ReplicaNode {
         this.self = self;
         this.transports = transports;
         this.defaultEngine = defaultEngine;
+        this.configured = new RunningReplica.Configured(defaultEngine, transports.name());
         this.elections = ElectionThreads.ofNode(self);
     }
 
@@ -105,7 +108,8 @@ final class RunningNode extends ReplicaNode {
 
     @Override
     public Replica add(
-            int group, List<Member> members, StateMachine stateMachine, String engine, Map<String, String> settings) {
+            int group, List<Member> members, StateMachine given, String engine, Map<String, String> settings) {
+        StateMachine stateMachine = Proxies.resolve(given);
         List<Member> sorted = Membership.initial(members).members();
         if (!sorted.equals(lastChecked)) {
             ReplicaChoices.checkAddresses(self, sorted, transports);
@@ -115,12 +119,14 @@ final class RunningNode extends ReplicaNode {
     }
 
     @Override
-    public Replica open(int group, StateMachine stateMachine) {
+    public Replica open(int group, StateMachine given) {
+        StateMachine stateMachine = Proxies.resolve(given);
         return opened(group, stateMachine, () -> node.open(group, stateMachine));
     }
 
     @Override
-    public Replica join(int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
+    public Replica join(int group, List<Member> members, StateMachine given, Duration timeout) {
+        StateMachine stateMachine = Proxies.resolve(given);
         long deadline = System.nanoTime() + timeout.toNanos();
         Open before = open.get(group);
         // If this node already stores a replica, open it before asking to join: the group may need
@@ -241,7 +247,7 @@ final class RunningNode extends ReplicaNode {
     private CompletableFuture<?> beginOpen(int group, IntFunction<? extends StateMachine> stateMachines) {
         CompletableFuture<?> opening = openings.get(group);
         if (opening == null || (opening.isDone() && !open.containsKey(group))) {
-            StateMachine stateMachine = stateMachines.apply(group);
+            StateMachine stateMachine = Proxies.resolve(stateMachines.apply(group));
             opening = CompletableFuture.runAsync(
                     () -> opened(group, stateMachine, () -> openInTurn(group, stateMachine)),
                     task -> new Thread(task, "node-" + self + "-open").start());
@@ -262,7 +268,7 @@ final class RunningNode extends ReplicaNode {
     private Replica opened(int number, StateMachine stateMachine, Supplier<OpenGroup> opening) {
         OpenGroup group = openRepaired(number, opening);
         OpenParts parts = new OpenParts();
-        Open entry = new Open(new RunningReplica(group, stateMachine, parts), stateMachine, group, parts);
+        Open entry = new Open(new RunningReplica(group, stateMachine, configured, parts), stateMachine, group, parts);
         entry.replica.shareElectionThreads(elections);
         parts.add(group);
         parts.add(() -> open.remove(number, entry));
@@ -358,6 +364,11 @@ final class RunningNode extends ReplicaNode {
     @Override
     public HistoryStatus history() {
         return node.history();
+    }
+
+    @Override
+    public TransportStatus transport() {
+        return new TransportStatus(transports.name(), node.tls().isOn());
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
+import io.quorate.api.TransportStatus;
 import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
@@ -58,11 +59,19 @@ final class RunningReplica extends Replica {
 
     private static final long POLL_MILLIS = 5;
 
+    /**
+     * The parts that the builder has named.
+     *
+     * @param engine null if the builder of a node has named none
+     */
+    record Configured(@Nullable String engine, String transport) {}
+
     private final OpenGroup group;
     private final ConsensusEngine engine;
     private final ReplicaSessions sessions;
     private final Transport transport;
     private final StateMachine stateMachine;
+    private final Configured configured;
     private final OpenParts parts;
     private final Callbacks callbacks;
     private final ApplicationCode code;
@@ -76,12 +85,13 @@ final class RunningReplica extends Replica {
 
     private final Set<ElectionThreads> ownElectionThreads = ConcurrentHashMap.newKeySet();
 
-    RunningReplica(OpenGroup group, StateMachine stateMachine, OpenParts parts) {
+    RunningReplica(OpenGroup group, StateMachine stateMachine, Configured configured, OpenParts parts) {
         this.group = group;
         this.engine = group.engine();
         this.sessions = group.sessions();
         this.transport = group.transport();
         this.stateMachine = stateMachine;
+        this.configured = configured;
         this.parts = parts;
         this.callbacks = group.startCallbacks();
         this.code = callbacks.code();
@@ -134,14 +144,14 @@ final class RunningReplica extends Replica {
         return typed((AbstractTypedStateMachine<C, R>) state);
     }
 
-    // The identity of the object matters, not its contents.
-    @SuppressWarnings("ReferenceEquality")
+    // The identity of the object matters, not its contents. A proxy has the types of its target.
+    @SuppressWarnings({"ReferenceEquality", "unchecked"})
     @Override
     public <C, R> TypedReplica<C, R> typed(AbstractTypedStateMachine<C, R> state) {
-        if (state != stateMachine) {
+        if (Proxies.resolve(state) != stateMachine) {
             throw new IllegalArgumentException("this replica was built with another state machine");
         }
-        return new TypedView<>(this, state);
+        return new TypedView<>(this, (AbstractTypedStateMachine<C, R>) stateMachine);
     }
 
     @Override
@@ -257,6 +267,17 @@ final class RunningReplica extends Replica {
     @Override
     public HistoryStatus history() {
         return gate.map(GatedTransport::status).orElse(HistoryStatus.NONE);
+    }
+
+    @Override
+    public String configuredEngine() {
+        String named = configured.engine();
+        return named == null ? engine.status().engine() : named;
+    }
+
+    @Override
+    public TransportStatus transport() {
+        return new TransportStatus(configured.transport(), transport.tls().isOn());
     }
 
     @Override

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>Checking what an application has chosen: {@code ReplicaChoices} and {@code NodeChoices}, with
  *       {@code ProviderChoice}, {@code TransportChoice} and {@code PortChoices}. An {@link AdminPortProvider} opens a
- *       port.
+ *       port. {@code Proxies} finds the state machine behind a proxy, with a {@link ProxyResolver}.
  *   <li>Starting a replica: {@code SingleGroupHost} assembles a {@code ReplicaPlan} for its
  *       {@link io.quorate.runtime.start.ReplicaStart}, with {@code ReplicaStorage}, {@code ReplicaRepair} and
  *       {@code ReplicaRestore}. {@code ReplicaFolder} is what a rejoin writes to.

@@ -204,6 +204,17 @@ class DualTransportTest {
     }
 
     @Test
+    void tlsIsOnOnlyIfBothPortsHaveIt() {
+        TlsStatus on = new TlsStatus(List.of(), Optional.empty(), true);
+        second.tls = on;
+        assertThat(dual.tls().isOn()).isFalse();
+        main.tls = on;
+        assertThat(dual.tls().isOn()).isTrue();
+        second.tls = TlsStatus.NONE;
+        assertThat(dual.tls().isOn()).isFalse();
+    }
+
+    @Test
     void addedMembersGetSecondAddresses() {
         dual.updatePeers(Member.voters("a:7001", "[::1]:7001", "/run/node3", "d:65500"));
 

@@ -51,7 +51,11 @@ class RunningReplicaTest {
                 Callbacks.IN_PLACE,
                 "concerns",
                 List.of());
-        return new RunningReplica(fake(OpenGroup.class, (method, arguments) -> group.get(method)), state, parts);
+        return new RunningReplica(
+                fake(OpenGroup.class, (method, arguments) -> group.get(method)),
+                state,
+                new RunningReplica.Configured(null, "inmemory"),
+                parts);
     }
 
     private Object engine(String method) {

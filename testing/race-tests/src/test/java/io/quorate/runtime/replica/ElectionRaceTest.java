@@ -26,7 +26,11 @@ class ElectionRaceTest {
             AtomicBoolean isElected = new AtomicBoolean();
             AtomicInteger repeats = new AtomicInteger();
             ElectionLoop loop = new ElectionLoop(
-                    new RunningReplica(new IdleGroup(engine), new Echo(), new OpenParts()),
+                    new RunningReplica(
+                            new IdleGroup(engine),
+                            new Echo(),
+                            new RunningReplica.Configured(null, "inmemory"),
+                            new OpenParts()),
                     () -> engine.propose(Bytes.EMPTY),
                     token -> repeats.addAndGet(isElected.getAndSet(true) ? 1 : 0),
                     () -> repeats.addAndGet(isElected.getAndSet(false) ? 0 : 1));

@@ -52,6 +52,10 @@ class ElectionThreadsRaceTest {
     }
 
     private static RunningReplica replica() {
-        return new RunningReplica(new IdleGroup(new QueuedEngine(new Echo())), new Echo(), new OpenParts());
+        return new RunningReplica(
+                new IdleGroup(new QueuedEngine(new Echo())),
+                new Echo(),
+                new RunningReplica.Configured(null, "inmemory"),
+                new OpenParts());
     }
 }

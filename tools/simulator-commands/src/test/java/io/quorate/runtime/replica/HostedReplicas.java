@@ -20,6 +20,7 @@ public final class HostedReplicas {
                 new Class<?>[] {OpenGroup.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("startCallbacks") ? callbacks : method.invoke(group, arguments));
-        return new RunningReplica((OpenGroup) withCallbacks, state, new OpenParts());
+        return new RunningReplica(
+                (OpenGroup) withCallbacks, state, new RunningReplica.Configured(null, "inmemory"), new OpenParts());
     }
 }
