@@ -129,7 +129,10 @@ public final class SpringProxies implements ProxyResolver {
     private static void requireNotSkipped(Advisor advisor, List<Method> calls, Class<?> type) {
         for (Method call : calls) {
             Method own = AopUtils.getMostSpecificMethod(call, type);
-            if (!isOfApi(own) && applies(advisor, own, type) && hasEffect(advisor, own)) {
+            // The other methods that the state machine inherits, such as query, are for the application.
+            boolean isCalledByReplica =
+                    !isOfApi(own) || call.getDeclaringClass().isInterface();
+            if (isCalledByReplica && applies(advisor, own, type) && hasEffect(advisor, own)) {
                 throw refusal(
                         type,
                         "has advice on its method %s, which the replica calls directly, so the advice would never run: %s. Keep annotations such as @Transactional, and the pointcuts of aspects, to methods that your own code calls"

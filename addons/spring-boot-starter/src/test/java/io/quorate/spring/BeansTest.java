@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.Decision;
-import io.quorate.api.Election;
 import io.quorate.api.Member;
 import io.quorate.api.NamedQuery;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TypedGroup;
 import io.quorate.api.TypedReplica;
@@ -24,6 +24,7 @@ import jakarta.validation.constraints.Positive;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
@@ -182,13 +183,16 @@ class BeansTest {
         });
     }
 
-    @Test
-    void proxyThatCanForwardEveryCallKeepsItsAdvice() {
-        StateMachine proxy = (StateMachine) watched(Election.emptyStateMachine(), "apply", false);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void adviceOnApplyRunsIfTheProxyCanForwardEveryCallAndIsRefusedOtherwise(boolean isSubclass) {
+        StateMachine untyped = (StateMachine) watched(new Untyped(), "apply", isSubclass);
+        StateMachine typed = (StateMachine) watched(new Sum(), "apply", isSubclass);
 
-        new SpringProxies().resolve(proxy).apply(List.of(new Decision(1, 1, Bytes.EMPTY)));
+        new SpringProxies().resolve(untyped).apply(List.of());
 
         assertThat(advised).containsExactly("apply");
+        assertThatThrownBy(() -> new SpringProxies().resolve(typed)).hasMessageContaining("advice on its method apply");
     }
 
     @ParameterizedTest
@@ -349,6 +353,29 @@ class BeansTest {
         protected void load(DataInputStream in) throws IOException {
             sum = in.readLong();
         }
+    }
+
+    static class Untyped implements StateMachine {
+        @Override
+        public long lastApplied() {
+            return 0;
+        }
+
+        @Override
+        public List<Bytes> apply(List<Decision> decisions) {
+            return List.of();
+        }
+
+        @Override
+        public StateSnapshot prepareSnapshot() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void restore(long position, InputStream in) {}
+
+        @Override
+        public void close() {}
     }
 
     @Repository
