@@ -51,13 +51,13 @@ public interface TypedGroup<C, R> {
      */
     // The codec refuses what is no C, and the command's declaration promises a T.
     @SuppressWarnings("unchecked")
-    default <T extends @Nullable Object> CompletionStage<T> call(Command<T> command) {
+    default <T> CompletionStage<T> call(Command<T> command) {
         return (CompletionStage<T>) submit((C) command);
     }
 
     /** As {@link #call(Command)}, with an {@linkplain #submit(String, Object) idempotency key}. */
     @SuppressWarnings("unchecked")
-    default <T extends @Nullable Object> CompletionStage<T> call(String key, Command<T> command) {
+    default <T> CompletionStage<T> call(String key, Command<T> command) {
         return (CompletionStage<T>) submit(key, (C) command);
     }
 
@@ -74,6 +74,8 @@ public interface TypedGroup<C, R> {
     <A extends @Nullable Object, V> CompletionStage<V> query(NamedQuery<A, V> query, A argument);
 
     /** As {@link #query(NamedQuery, Object)}, for a query without an argument. */
+    // NullAway does not follow a nullable type argument.
+    @SuppressWarnings("NullAway")
     default <V> CompletionStage<V> query(NamedQuery<@Nullable Void, V> query) {
         return query(query, null);
     }
@@ -88,6 +90,7 @@ public interface TypedGroup<C, R> {
     }
 
     /** As {@link #queryWithPosition(NamedQuery, Object)}, for a query without an argument. */
+    @SuppressWarnings("NullAway")
     default <V> CompletionStage<Positioned<V>> queryWithPosition(NamedQuery<@Nullable Void, V> query) {
         return queryWithPosition(ReadMode.LINEARIZABLE, query, null);
     }
@@ -107,6 +110,7 @@ public interface TypedGroup<C, R> {
             Position position, NamedQuery<A, V> query, A argument);
 
     /** As {@link #queryAt(Position, NamedQuery, Object)}, for a query without an argument. */
+    @SuppressWarnings("NullAway")
     default <V> CompletionStage<Positioned<V>> queryAt(Position position, NamedQuery<@Nullable Void, V> query) {
         return queryAt(position, query, null);
     }
