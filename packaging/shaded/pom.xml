@@ -13,7 +13,7 @@
 
   <artifactId>quorate-shaded</artifactId>
   <name>Quorate with relocated libraries</name>
-  <description>The API, both engines, both network transports, the admin port, the remote client and backups in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
+  <description>The API, both engines, both network transports, the admin port, the remote client, backups and the reader of configs in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
 
   <properties>
     <test.forks>1</test.forks>
@@ -54,6 +54,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-backup</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-config</artifactId>
       <optional>true</optional>
     </dependency>
 
@@ -242,6 +247,10 @@
                   <pattern>org.apache.thrift.</pattern>
                   <shadedPattern>io.quorate.shaded.org.apache.thrift.</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>org.tomlj.</pattern>
+                  <shadedPattern>io.quorate.shaded.org.tomlj.</shadedPattern>
+                </relocation>
                 <!-- Netty derives the names of its native libraries from its package. -->
                 <relocation>
                   <pattern>META-INF/native/libnetty</pattern>
@@ -345,6 +354,7 @@
               <sourceFileIncludes>
                 <include>io/quorate/api/*.java</include>
                 <include>io/quorate/client/*.java</include>
+                <include>io/quorate/config/*.java</include>
               </sourceFileIncludes>
             </configuration>
           </plugin>

@@ -9,6 +9,7 @@ module io.quorate.api {
             io.quorate.admin,
             io.quorate.backup,
             io.quorate.client,
+            io.quorate.config,
             io.quorate.host,
             io.quorate.kv.client,
             io.quorate.kv.etcd,

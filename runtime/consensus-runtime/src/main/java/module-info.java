@@ -12,11 +12,14 @@ module io.quorate.runtime {
     exports io.quorate.runtime.restore;
     exports io.quorate.runtime.backup to
             io.quorate.admin,
-            io.quorate.backup;
+            io.quorate.backup,
+            io.quorate.config;
     exports io.quorate.runtime.caller to
             io.quorate.admin;
     exports io.quorate.runtime.digest to
             io.quorate.simulator;
+    exports io.quorate.runtime.dual to
+            io.quorate.config;
     exports io.quorate.runtime.group to
             io.quorate.admin,
             io.quorate.simulator;
@@ -32,7 +35,8 @@ module io.quorate.runtime {
     exports io.quorate.runtime.repair to
             io.quorate.simulator;
     exports io.quorate.runtime.replica to
-            io.quorate.admin;
+            io.quorate.admin,
+            io.quorate.config;
     exports io.quorate.runtime.session to
             io.quorate.admin,
             io.quorate.simulator;

@@ -26,6 +26,7 @@ module io.quorate.support {
             io.quorate.backup,
             io.quorate.backup.s3store,
             io.quorate.client,
+            io.quorate.config,
             io.quorate.host,
             io.quorate.kv,
             io.quorate.kv.etcd,

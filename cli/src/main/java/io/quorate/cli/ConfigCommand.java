@@ -8,7 +8,9 @@ import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.cli.local.ConvertedConfig;
+import io.quorate.config.application.ReplicaSchema;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.ConfigReference;
@@ -55,12 +57,14 @@ final class ConfigCommand extends BaseCommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Reads a config as a node would, and prints every mistake.",
+                "The config is a server's or an application's, as its keys show.",
                 "With --node it also checks the certificates, keys, tokens and users of that member.",
                 "It warns of certificates that expire within 30 days, in all files that it can read."
             },
             footer = {
                 "  quorate config check quorate.toml --set consensus.engine=mock",
                 "  quorate config check quorate.toml --node 1",
+                "  quorate config check shop.toml --application",
                 "  quorate config check other.toml --convert > quorate.toml"
             })
     int check(
@@ -73,9 +77,20 @@ final class ConfigCommand extends BaseCommand {
                             description =
                                     "Prints the config in Quorate's format, even if it is in that of another program.")
                     boolean convert,
+            @Option(names = "--application", description = "Checks it as an application's config, whatever its keys.")
+                    boolean application,
+            @Option(names = "--server", description = "Checks it as a server's config, whatever its keys.")
+                    boolean server,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
         options.file(file);
         Path read = options.file().orElseThrow(() -> new UsageException("name a file: quorate config check FILE"));
+        if (application && (server || convert)) {
+            throw new UsageException((server ? "--server" : "--convert") + " is not for an application's config");
+        }
+        if (application || (!server && !convert && ApplicationFile.isOne(read))) {
+            ApplicationCheck found = ApplicationCheck.of(read, System.getenv(), options.applicationSets());
+            return report("application", found.mistakes(), found.warnings(), found.values(), json);
+        }
         Config config = options.config(System.getenv());
         List<NodeId> nodes =
                 options.isNodeGiven() ? options.node(config).stream().toList() : List.of();
@@ -100,13 +115,23 @@ final class ConfigCommand extends BaseCommand {
             out().print(converted);
             return ExitCode.DONE;
         }
+        Map<String, String> values = new TreeMap<>(config.values());
+        values.replaceAll(config.references()::printable);
+        return report("server", mistakes, warnings, values, json);
+    }
+
+    private int report(
+            String kind, List<Mistake> mistakes, List<String> warnings, Map<String, String> values, boolean json) {
         if (json) {
-            out().println(asJson(config, mistakes, warnings));
+            out().println(asJson(mistakes, warnings, values).put("kind", kind));
         } else {
             mistakes.forEach(mistake -> out().println("mistake: " + mistake));
             ConfigFiles.printWarnings(warnings, out());
             if (mistakes.isEmpty()) {
-                out().println("the config has no mistakes");
+                out().println(
+                                kind.equals("server")
+                                        ? "the config has no mistakes"
+                                        : "the config of the application has no mistakes");
             }
         }
         return mistakes.isEmpty() ? ExitCode.DONE : ExitCode.USAGE;
@@ -116,7 +141,8 @@ final class ConfigCommand extends BaseCommand {
             name = "keys",
             mixinStandardHelpOptions = true,
             description = "Lists every key with its type, default and meaning.",
-            footer = {"  quorate config keys", "  quorate config keys log --json"})
+            footer = {"  quorate config keys", "  quorate config keys log --json", "  quorate config keys --application"
+            })
     int keys(
             @Parameters(
                             paramLabel = "PREFIX",
@@ -124,8 +150,13 @@ final class ConfigCommand extends BaseCommand {
                             defaultValue = "",
                             description = "Only the keys that start with this prefix.")
                     String prefix,
+            @Option(
+                            names = "--application",
+                            description = "The keys of an application's config, not those of a server.")
+                    boolean application,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
-        Map<String, Setting> settings = new TreeMap<>(new ConfigReader().settings());
+        Map<String, Setting> settings =
+                new TreeMap<>(application ? new ReplicaSchema().settings() : new ConfigReader().settings());
         settings.keySet().removeIf(key -> !key.startsWith(prefix));
         if (json) {
             List<Json> keys = new ArrayList<>();
@@ -200,7 +231,7 @@ final class ConfigCommand extends BaseCommand {
                 .put("description", setting.description());
     }
 
-    private static Json asJson(Config config, List<Mistake> found, List<String> warnings) {
+    private static Json asJson(List<Mistake> found, List<String> warnings, Map<String, String> printable) {
         List<Json> mistakes = new ArrayList<>();
         for (Mistake mistake : found) {
             mistakes.add(new Json()
@@ -209,8 +240,7 @@ final class ConfigCommand extends BaseCommand {
                     .put("problem", mistake.problem()));
         }
         Json values = new Json();
-        config.values()
-                .forEach((key, value) -> values.put(key, config.references().printable(key, value)));
+        printable.forEach(values::put);
         return new Json()
                 .put("mistakes", mistakes)
                 .put("warnings", List.copyOf(warnings))

@@ -4,11 +4,10 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.Deadline;
+import io.quorate.config.reader.Part;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
-import io.quorate.server.config.TransportChangeConfig;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -105,7 +104,7 @@ final class ListenAddresses {
         }
         forPeers(config).ifPresent(main -> {
             addresses.add(main);
-            TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
+            config.secondPort().ifPresent(addresses::add);
         });
         return addresses;
     }

@@ -7,8 +7,10 @@ import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.cli.local.NewApplicationToml;
 import io.quorate.cli.local.NewCluster;
 import io.quorate.cli.local.NewPorts;
+import io.quorate.config.application.ReplicaReading;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
@@ -26,6 +28,9 @@ import picocli.CommandLine.Spec;
 final class NewClusterOptions {
 
     private static final int NODES = 3;
+
+    /** They leave 7201 and the following ports free for a change of the transport. */
+    private static final NewPorts APPLICATION_PORTS = new NewPorts(7_301, 7_101, 7_501);
 
     @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default: 3).")
     private @Nullable Integer nodes;
@@ -130,6 +135,22 @@ final class NewClusterOptions {
         }
     }
 
+    /** As {@link #writeTo}, for an application, which always gets certificates and users. */
+    ReplicaReading writeApplicationTo(ClusterFolder folder, boolean overwrite, int adminPort) throws IOException {
+        GivenOptions given = GivenOptions.of(command);
+        given.refuse("is only for servers", "--store", "--zone", "--insecure");
+        if (!frontEndPorts.given().isEmpty()) {
+            throw new UsageException(FrontEndPorts.names() + " are only for servers");
+        }
+        warnAboutVariables(System.getenv());
+        try {
+            return newCluster(folder, APPLICATION_PORTS, Map.of(NewApplicationToml.ADMIN, adminPort), true)
+                    .writeApplicationTo(folder, overwrite);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(CommandRunner.message(e));
+        }
+    }
+
     /**
      * Warns about each option that an environment variable overrides. Options are written into the config, and
      * variables take precedence over the config.
@@ -166,11 +187,16 @@ final class NewClusterOptions {
         NewPorts ports = isDefault && httpPort == null
                 ? NewPorts.free(count, frontEndPorts.given().values())
                 : NewPorts.DEFAULT;
+        return newCluster(folder, ports, frontEndPorts.given(), secure);
+    }
+
+    private NewCluster newCluster(
+            ClusterFolder folder, NewPorts ports, Map<String, Integer> otherPorts, boolean isSecure) {
         return new NewCluster(
                 name == null ? nameOf(folder) : name,
                 hosts.isEmpty() ? List.of("localhost") : hosts,
                 zones,
-                count,
+                nodes == null ? NODES : nodes,
                 spares,
                 tlsNames,
                 engine == null ? "raft" : engine,
@@ -179,9 +205,9 @@ final class NewClusterOptions {
                 clientPort == null ? ports.client() : clientPort,
                 peerPort == null ? ports.peer() : peerPort,
                 httpPort == null ? ports.http() : httpPort,
-                frontEndPorts.given(),
+                otherPorts,
                 tls,
-                secure,
+                isSecure,
                 insecure);
     }
 

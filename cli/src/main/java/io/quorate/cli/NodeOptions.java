@@ -5,10 +5,12 @@ import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.internal.TypedText;
 import io.quorate.cli.command.ConfigFiles;
+import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
+import io.quorate.config.application.ApplicationKeys;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
@@ -84,6 +86,18 @@ final class NodeOptions {
     /** Whether {@code --node} was given. */
     boolean isNodeGiven() {
         return node != null;
+    }
+
+    /** The overrides for an application's config, in which the node is a key. */
+    List<String> applicationSets() {
+        GivenOptions.of(command).refuse("is only for a server's config", "--port", "--protocol", FALLBACK);
+        List<String> sets = new ArrayList<>(overrides.all());
+        if (node != null && node.isBlank()) {
+            throw new UsageException("--node has no number; is a variable empty?");
+        } else if (node != null) {
+            sets.add(ApplicationKeys.NODE + "=" + node);
+        }
+        return sets;
     }
 
     /** The {@code serve} command with these options. It appears in logs, so secrets are masked. */

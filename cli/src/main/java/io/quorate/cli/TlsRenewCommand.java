@@ -2,26 +2,29 @@ package io.quorate.cli;
 
 import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
-import io.quorate.api.NodeId;
-import io.quorate.api.Providers;
 import io.quorate.api.Settings;
-import io.quorate.api.TransportProvider;
 import io.quorate.cli.command.Amount;
+import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.command.UsageException;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.tls.Renewal;
-import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.NodeConfigs;
-import io.quorate.server.config.Part;
+import io.quorate.config.application.ReplicaReading;
+import io.quorate.config.reader.PeerPort;
+import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.server.config.Mistake;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,6 +77,15 @@ final class TlsRenewCommand extends JsonCommand {
         RENEWED
     }
 
+    /**
+     * What a renewal needs to know of a config.
+     *
+     * @param probes for each node, an address at which it listens while it runs
+     * @param reload how often a node looks for new files
+     */
+    private record Nodes(
+            ClusterFolder folder, String name, boolean areOnOneMachine, List<String> probes, Duration reload) {}
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         ClusterFolder folder = option.folder();
@@ -86,11 +98,36 @@ final class TlsRenewCommand extends JsonCommand {
         if (prepare && finish) {
             throw new UsageException("--prepare and --finish are the first and the last step: give one");
         }
-        LocalCluster cluster = LocalCluster.read(folder);
+        Nodes cluster = ApplicationFile.isOne(folder.config()) ? ofApplication(folder) : ofServers(folder);
         return folder.exclusively(() -> renew(cluster, new Renewal(folder.path().resolve("tls"))));
     }
 
-    private int renew(LocalCluster cluster, Renewal renewal) throws IOException, InterruptedException {
+    private static Nodes ofServers(ClusterFolder folder) {
+        LocalCluster cluster = LocalCluster.read(folder);
+        return new Nodes(
+                folder,
+                cluster.name(),
+                new FolderMembers(folder).areOnOneMachine(),
+                List.copyOf(cluster.endpoints().values()),
+                peerReload(cluster.config().values()));
+    }
+
+    private static Nodes ofApplication(ClusterFolder folder) {
+        ReplicaReading config = ApplicationFile.read(folder.config());
+        ConfigFiles.refuse(Mistake.of(config.mistakes()));
+        List<HostPort> peers = config.members().stream()
+                .flatMap(member -> HostPort.findLenient(member.text("address")).stream())
+                .toList();
+        List<String> hosts = peers.stream().map(HostPort::host).distinct().toList();
+        return new Nodes(
+                folder,
+                config.values().getOrDefault(ReplicaKeys.CLUSTER, ""),
+                hosts.size() == 1 || hosts.stream().allMatch(HostPort::isLoopback),
+                peers.stream().map(HostPort::toString).toList(),
+                peerReload(config.values()));
+    }
+
+    private int renew(Nodes cluster, Renewal renewal) throws IOException, InterruptedException {
         int count = renewal.renewable().size();
         if (count == 0) {
             throw new UsageException(
@@ -101,7 +138,7 @@ final class TlsRenewCommand extends JsonCommand {
             throw new UsageException(
                     "certificates until " + renewal.notAfter() + " are prepared already: leave out --days");
         }
-        boolean isLocal = new FolderMembers(cluster.folder()).areOnOneMachine();
+        boolean isLocal = cluster.areOnOneMachine();
         requireEarlierSteps(renewal, isLocal);
         renewal.prepare(cluster.name(), Duration.ofDays(days == null ? DAYS : days));
         Instant notAfter = renewal.notAfter();
@@ -126,8 +163,7 @@ final class TlsRenewCommand extends JsonCommand {
         }
     }
 
-    private State advance(LocalCluster cluster, Renewal renewal, boolean isLocal)
-            throws IOException, InterruptedException {
+    private State advance(Nodes cluster, Renewal renewal, boolean isLocal) throws IOException, InterruptedException {
         if (prepare) {
             return State.PREPARED;
         }
@@ -162,11 +198,10 @@ final class TlsRenewCommand extends JsonCommand {
      * Waits long enough for the running nodes to reload their TLS files. The command cannot ask them, since their
      * certificates may have expired.
      */
-    private void awaitReload(LocalCluster cluster, String effect) throws InterruptedException {
-        for (NodeId node : cluster.endpoints().keySet()) {
-            if (isListening(cluster.endpoint(node))) {
-                Duration wait =
-                        peerReload(NodeConfigs.of(cluster.config(), node)).plus(RELOAD_MARGIN);
+    private void awaitReload(Nodes cluster, String effect) throws InterruptedException {
+        for (String probe : cluster.probes()) {
+            if (isListening(probe)) {
+                Duration wait = cluster.reload().plus(RELOAD_MARGIN);
                 err().println("waiting " + wait.toSeconds() + " s for the running nodes to " + effect);
                 Thread.sleep(wait.toMillis());
                 return;
@@ -184,10 +219,11 @@ final class TlsRenewCommand extends JsonCommand {
         }
     }
 
-    private static Duration peerReload(NodeConfig config) {
-        TransportProvider transport = Providers.transports().named(config.transport());
-        return transport.settings().stream().anyMatch(setting -> setting.key().equals(RELOAD))
-                ? Settings.of(transport, config.settingsOf(Part.TRANSPORT)).duration(RELOAD)
-                : Duration.ZERO;
+    private static Duration peerReload(Map<String, String> values) {
+        return PeerPort.of(values, "").stream()
+                .filter(port -> port.settings().containsKey(RELOAD))
+                .map(port -> Settings.of(port.transport(), port.settings()).duration(RELOAD))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 }

@@ -20,7 +20,8 @@ class GuidesTest {
     private static final Pattern CODE =
             Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED = Pattern.compile(
-            "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)");
+            "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)"
+                    + "|addons/consensus-config/src/test/java/.+\\.java");
 
     private static List<Path> guides() throws IOException {
         return ManualPage.ofProject().stream()

@@ -28,6 +28,7 @@ record QuorateProperties(
         @Nullable String storage,
         @DefaultValue Map<String, Map<String, String>> engines,
         @DefaultValue Map<String, Map<String, String>> transports,
+        @DefaultValue Tls tls,
         @Nullable Change transportChange,
         @DefaultValue Map<String, Map<String, String>> storages,
         @DefaultValue Map<String, String> admin,
@@ -36,9 +37,16 @@ record QuorateProperties(
         @DefaultValue Map<String, String> backup,
         @DefaultValue Submit submit) {
 
+    record Tls(
+            @Nullable Boolean enabled,
+            @Nullable String certificate,
+            @Nullable String key,
+            @Nullable String trust) {}
+
     record Change(
             @Nullable Integer step,
             @Nullable String to,
+            @Nullable Boolean tls,
             @DefaultValue("" + TransportChange.PORT_OFFSET) int portOffset,
             @DefaultValue Map<String, String> settings) {}
 
@@ -46,7 +54,7 @@ record QuorateProperties(
             @DefaultValue List<String> endpoints,
             @Nullable String cluster,
             @Nullable Duration timeout,
-            boolean tls,
+            @Nullable Boolean tls,
             @Nullable String tlsTrust,
             @Nullable String tlsCertificate,
             @Nullable String tlsKey,

@@ -9,8 +9,8 @@
  *       and {@link ReplicaNodeCustomizer}.
  *   <li>The Actuator: {@link ReplicaEndpoint}, {@link ReplicaNodeEndpoint}, {@link BackupEndpoint}. An
  *       {@code AdminRequest} is one operation. {@code ReplicaHealth} and {@code LivenessReporter} report the health.
- *   <li>Properties: {@code ReplicaSetup} checks the {@code QuorateProperties}, and turns them into a builder.
- *       {@code StartFailureAnalyzer} explains a failed start.
+ *   <li>Properties: {@code PropertyValues} hands the {@code QuorateProperties} to the reader of configs, and
+ *       {@code ReplicaSetup} gets a builder from it. {@code StartFailureAnalyzer} explains a failed start.
  * </ul>
  */
 @NullMarked

@@ -101,14 +101,14 @@ class BackupPropertiesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     recipients=nobody | recipients
-                    intervall=1h | has no setting 'intervall'
+                    intervall=1h | intervall is no setting
                     folder=/mnt/${share} | a placeholder
                     """)
     void aWrongPropertyIsNamedAndNothingIsWritten(String property, String message) {
         application
                 .withBean(Sum.class)
                 .withPropertyValues("quorate.backup." + property)
-                .run(context -> assertThat(context).getFailure().hasMessageContainingAll("quorate.backup: ", message));
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll("quorate.backup.", message));
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -149,32 +149,32 @@ class StarterTest {
                     nodes=1 | quorate.nodes
                     submit.timout=1s | quorate.submit.timout
                     enabled=flase | quorate.enabled
-                    node= | quorate.node
-                    node=2 | quorate.node: 2 is not a member
+                    node=2 | quorate.node is '2', which is not a member
                     node=first | quorate.node
-                    directory= | quorate.directory: it is missing
-                    directory=data/${pod} | quorate.directory: a placeholder
-                    members= | quorate.members: it is missing
-                    members=localhost | quorate.members: the address of node 1
-                    members=1=a:1,b:2 | quorate.members: 'b:2' needs its ID
-                    members=1=a:1,1=b:2 | quorate.members:
-                    members=0=a:1 | quorate.members: node id 0
-                    learners=b:2 | quorate.learners: 'b:2' needs its ID
-                    cluster= | quorate.cluster:
-                    engine=zab | quorate.engine: unknown engine 'zab'
-                    transport=udp | quorate.transport: unknown transport 'udp'
-                    storage=tape | quorate.storage: unknown storage 'tape'
-                    engines.zab.priority=1 | quorate.engines.zab: unknown engine
-                    engines.raft.prio=1 | quorate.engines.raft: 'raft' has no setting 'prio'
+                    directory= | quorate.directory is missing
+                    directory=data/${pod} | quorate.directory has a placeholder
+                    members= | quorate.members is missing
+                    members=localhost | quorate.members 'localhost' is not host:port
+                    members=1=a:1,b:2 | quorate.members 'b:2' needs its ID
+                    members=1=a:1,1=b:2 | quorate.members 1 occurs twice
+                    members=0=a:1 | quorate.members is wrong: node id 0
+                    learners=b:2 | quorate.learners 'b:2' needs its ID
+                    cluster= | quorate.cluster is wrong
+                    engine=zab | quorate.engine 'zab' is unknown
+                    transport=udp | quorate.transport 'udp' is unknown
+                    storage=tape | quorate.storage 'tape' is unknown
+                    engines.zab.priority=1 | quorate.engines.zab.priority is no setting
+                    engines.raft.priorty=1 | did you mean quorate.engines.raft.priority?
                     engines.raft=fast | quorate.engines.raft
-                    engines.paxos.priority=high | quorate.engines.paxos: setting 'priority'
-                    transports.thrift.compression=zstd | quorate.transports.thrift: the transport is 'grpc'
-                    storages.wal.size=1 | quorate.storages.wal: 'wal' has no setting 'size'
-                    admin.users=users.toml | quorate.admin.listen: it is missing
-                    transport-change.to=thrift | quorate.transport-change: it needs both
+                    engines.paxos.priority=high | quorate.engines.paxos.priority must be
+                    transports.thrift.tls-certificate=c | name the file in quorate.tls.certificate
+                    tls.enabled=true | quorate.tls.trust is tls/ca.crt, which is not there
+                    storages.wal.size=1 | quorate.storages.wal.size is no setting
+                    admin.users=users.toml | quorate.admin.listen is missing
+                    transport-change.to=thrift | quorate.transport-change.step is missing
                     transport-change.stpe=1 | quorate.transport-change.stpe
-                    digest-interval=1s | quorate.digest-interval: the digest interval must be
-                    submit.timeout=0s | quorate.submit: timeout must be
+                    digest-interval=1s | quorate.digest-interval must be at least 5s
+                    submit.timeout=0s | quorate.submit.timeout must be
                     """)
     void aWrongPropertyIsNamedAndNothingIsWritten(String property, String message) {
         application
@@ -285,8 +285,8 @@ class StarterTest {
         open.withPropertyValues("quorate.admin.tls-kye=key.pem")
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasStackTraceContaining("quorate.admin: ")
-                        .hasStackTraceContaining("tls-kye"));
+                        .hasStackTraceContaining(
+                                "quorate.admin.tls-kye is no setting; did you mean quorate.admin.tls-key?"));
     }
 
     @Test
@@ -310,8 +310,9 @@ class StarterTest {
                         .getFailure()
                         .hasStackTraceContaining("add the dependency io.quorate:consensus-client"));
         client.withPropertyValues("quorate.client.tls-key=key.pem")
-                .run(context ->
-                        assertThat(context).getFailure().hasStackTraceContaining("quorate.client.tls-certificate: "));
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("needs quorate.client.tls-certificate"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.quorate.cli.backup;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Identities;
 import io.quorate.cli.command.UsageException;
-import io.quorate.server.config.BackupConfig;
+import io.quorate.config.reader.BackupTable;
 import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,11 +52,11 @@ public final class ArchiveOptions {
     /** @param location null for that in the config */
     public BackupStore store(@Nullable String location, Optional<Config> config) {
         Map<String, String> values = config.map(Config::values).orElse(Map.of());
-        Map<String, String> settings = new HashMap<>(BackupConfig.given(values));
+        Map<String, String> settings = new HashMap<>(BackupTable.given(values));
         s3.forEach((key, value) -> settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
         return BackupStore.open(
                 Optional.ofNullable(location)
-                        .or(() -> BackupConfig.location(values))
+                        .or(() -> BackupTable.location(values))
                         .orElseThrow(
                                 () -> new UsageException(
                                         "name the folder or URL of the backups, or a --config with backup.folder or backup.url")),

@@ -13,6 +13,7 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.api.internal.PrivateFiles;
 import io.quorate.cli.local.Folders;
+import io.quorate.config.reader.Part;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
@@ -27,7 +28,6 @@ import io.quorate.server.catalog.CatalogInBackup;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.config.Part;
 import io.quorate.server.config.StandaloneIdentity;
 import io.quorate.server.namespace.UploadedBackups;
 import io.quorate.server.node.Node;
@@ -319,7 +319,7 @@ public final class Restoration {
         try (OutputStream out = Files.newOutputStream(file)) {
             writeState(out, progress);
         }
-        Settings settings = Settings.of(stores(), config.settingsOf(Part.STORE));
+        Settings settings = Settings.of(stores(), config.settingsOf(NodeConfig.STORE));
         try (KvStore store = stores().open(new KvStoreContext(directory, config.kvLimits(), true, settings));
                 InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             store.restore(backup.info().position(), in);

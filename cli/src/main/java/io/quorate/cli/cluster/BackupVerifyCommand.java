@@ -17,11 +17,11 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.TypedName;
+import io.quorate.config.reader.BackupTable;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
-import io.quorate.server.config.BackupConfig;
 import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,7 +109,8 @@ final class BackupVerifyCommand extends ArchiveCommand {
     }
 
     private Duration logInterval() {
-        return config().map(read -> BackupConfig.logInterval(read.values())).orElse(Duration.ZERO);
+        return config().map(read -> BackupTable.typed(read.values()).duration("log_interval"))
+                .orElse(Duration.ZERO);
     }
 
     private int verifyFile(String name) throws IOException {

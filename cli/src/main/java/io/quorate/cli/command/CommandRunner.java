@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import io.quorate.admin.json.Json;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.api.internal.TypedText;
-import io.quorate.server.config.Similar;
+import io.quorate.config.reader.Similar;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,6 +1,7 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
+import io.quorate.config.reader.ConfigError;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.Mistake;
@@ -59,11 +60,7 @@ public final class ConfigFiles {
     /** Throws a {@link UsageException} that lists all mistakes, if there are any. */
     public static void refuse(List<Mistake> mistakes) {
         if (!mistakes.isEmpty()) {
-            StringBuilder message = new StringBuilder(Amount.of(mistakes.size(), "mistakes") + " in the config:");
-            for (Mistake mistake : mistakes) {
-                message.append(System.lineSeparator()).append("  ").append(mistake);
-            }
-            throw new UsageException(message.toString());
+            throw new UsageException(ConfigError.summary(mistakes));
         }
     }
 }

@@ -36,7 +36,8 @@ final class ConnectionOptions {
             names = "--dir",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
-            description = "The folder of a cluster, as 'quorate up' creates it. It supplies the endpoints,"
+            description = "The folder of a cluster, as 'quorate up' or 'quorate init' creates it, or the config file"
+                    + " of an application. It supplies the endpoints,"
                     + " the certificate authority and the admin token; other options take"
                     + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
                     + " exists, or else localhost).")

@@ -2,13 +2,13 @@ package io.quorate.cli.command;
 
 import io.quorate.admin.wire.Role;
 import io.quorate.api.NodeId;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
+import io.quorate.config.reader.ConfigPaths;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.config.Config;
-import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.Mistake;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import java.io.IOException;
@@ -22,36 +22,30 @@ final class FolderAccess {
 
     private static final String ADMINISTRATOR = "root";
 
-    private static final List<String> TLS_FILES = List.of("server.tls_certificate", "server.tls_trust");
-
     private final ClusterFolder folder;
-    private final Config config;
+    private final Path file;
+    private final ConfiguredPorts ports;
 
-    private FolderAccess(ClusterFolder folder) {
+    private FolderAccess(ClusterFolder folder, Path file) {
         this.folder = folder;
-        this.config = new ConfigReader().readFile(folder.config(), System.getenv());
-        // A client needs only the list of members, so mistakes in the config matter only if that
-        // list is empty.
-        if (config.members().isEmpty() && !config.mistakes().isEmpty()) {
-            throw new UsageException(config.mistakes().get(0).toString());
-        }
-    }
-
-    private String value(String key) {
-        return config.values().getOrDefault(key, "");
+        this.file = file;
+        this.ports = ConfiguredPorts.in(file);
     }
 
     /**
-     * The cluster in a folder that the user has named.
+     * The cluster in a folder, or in an application's config file, that the user has named.
      *
      * @throws UsageException if there is none
      */
     static FolderAccess of(Path directory) {
+        if (ApplicationFile.isOne(directory)) {
+            return new FolderAccess(new ClusterFolder(ConfigPaths.of(directory).folder()), directory);
+        }
         ClusterFolder folder = new ClusterFolder(directory);
         if (!folder.hasConfig()) {
             throw new UsageException("there is no cluster in " + folder.path());
         }
-        return new FolderAccess(folder);
+        return new FolderAccess(folder, folder.config());
     }
 
     /**
@@ -68,7 +62,7 @@ final class FolderAccess {
             throw new UsageException(
                     folder.path() + " is another user's: name it with --dir if you mean it, or else" + " --endpoints");
         }
-        return Optional.of(new FolderAccess(folder));
+        return Optional.of(new FolderAccess(folder, folder.config()));
     }
 
     private static boolean isOwn(Path path) {
@@ -131,12 +125,17 @@ final class FolderAccess {
                 .anyMatch(data -> new NodeFolder(data).hasLog());
     }
 
+    /** Whether the nodes are servers, which commands can start, and not an application. */
+    boolean isOfServers() {
+        return ports instanceof ConfiguredPorts.OfServers;
+    }
+
     String cluster() {
-        return value("cluster.name");
+        return ports.cluster();
     }
 
     Path configFile() {
-        return folder.config();
+        return file;
     }
 
     Path path() {
@@ -145,35 +144,24 @@ final class FolderAccess {
 
     /** The client addresses of the nodes for a protocol. */
     List<String> endpoints(String protocol) {
-        return config.members().stream()
-                .map(member -> member.clientAddress(protocol))
-                .filter(address -> !address.isEmpty())
-                .toList();
+        return ports.endpoints(protocol);
     }
 
     /** Like {@link #endpoints}, but throws a {@link UsageException} if there are none. */
     List<String> requireEndpoints(String protocol) {
         List<String> endpoints = endpoints(protocol);
         if (endpoints.isEmpty()) {
-            throw new UsageException(folder.config() + " has no address for clients over " + protocol);
+            throw new UsageException(file
+                    + (isOfServers()
+                            ? " has no address for clients over " + protocol
+                            : " has no admin port; set admin.listen, or admin_address for each member"));
         }
         return endpoints;
     }
 
     /** The certificate authorities that a client must trust; empty if the cluster's nodes serve clients without TLS. */
     Optional<KvTls> tls() {
-        // A file that is named but unknown here must not turn into a connection without TLS.
-        for (Mistake mistake : config.mistakes()) {
-            if (TLS_FILES.contains(mistake.key()) && value(mistake.key()).isEmpty()) {
-                throw new UsageException(mistake.toString());
-            }
-        }
-        Optional<Path> trust = Optional.of(value("server.tls_trust"))
-                .filter(file -> !file.isEmpty())
-                .map(Path::of);
-        return value("server.tls_certificate").isEmpty()
-                ? Optional.empty()
-                : Optional.of(new KvTls(Optional.empty(), Optional.empty(), trust));
+        return ports.tls();
     }
 
     /** The admin token, if the folder has one. */

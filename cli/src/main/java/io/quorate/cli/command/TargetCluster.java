@@ -79,12 +79,12 @@ public final class TargetCluster {
         return endpointsListed;
     }
 
-    /** Whether {@code quorate up} can start the cluster; false if the user listed endpoints. */
+    /** Whether {@code quorate up} can start the cluster; false for listed endpoints, and for an application. */
     boolean isStartable() {
-        return !endpointsListed;
+        return !endpointsListed && folder.map(FolderAccess::isOfServers).orElse(true);
     }
 
-    /** The folder that supplied the cluster's endpoints; empty if the user listed them. */
+    /** The folder that supplied the cluster's endpoints; empty unless it {@link #isStartable}. */
     public Optional<ClusterFolder> ownFolder() {
         return folder.filter(found -> isStartable()).map(found -> new ClusterFolder(found.path()));
     }

@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.server.config.Similar;
+import io.quorate.config.reader.Similar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

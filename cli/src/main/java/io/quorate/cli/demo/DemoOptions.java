@@ -3,9 +3,10 @@ package io.quorate.cli.demo;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.UsageException;
+import io.quorate.config.reader.Part;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.server.config.Part;
+import io.quorate.server.config.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class DemoOptions {
         engine = chosen(Part.ENGINE, "--engine", engine, given);
         transport = chosen(Part.TRANSPORT, "--transport", transport, given);
         storage = chosen(Part.STORAGE, "--storage", storage, given);
-        store = chosen(Part.STORE, "--store", store, given);
+        store = chosen(NodeConfig.STORE, "--store", store, given);
     }
 
     private String chosen(Part part, String option, String value, GivenOptions given) {

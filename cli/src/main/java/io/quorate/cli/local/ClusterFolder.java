@@ -3,7 +3,7 @@ package io.quorate.cli.local;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.NodeId;
 import io.quorate.api.internal.DurableFiles;
-import io.quorate.server.config.PlainPath;
+import io.quorate.config.reader.PlainPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.quorate.cli.local;
 
 import io.quorate.api.Setting;
+import io.quorate.config.reader.PlainPath;
+import io.quorate.config.reader.References;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
-import io.quorate.server.config.PlainPath;
-import io.quorate.server.config.References;
 import io.quorate.server.dialect.Numbers;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.quorate.cli.local;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
+import io.quorate.config.reader.References;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ClientProtocols;
@@ -9,7 +10,6 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
-import io.quorate.server.config.References;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.quorate.api.ClusterId;
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
 import io.quorate.api.internal.DurableFiles;
+import io.quorate.config.application.ReplicaReading;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.Config;
 import java.io.IOException;
@@ -107,6 +108,29 @@ public record NewCluster(
      * @throws IllegalStateException if a config exists and may not be replaced
      */
     public Config writeTo(ClusterFolder folder, boolean overwrite) throws IOException {
+        return write(
+                folder,
+                overwrite,
+                members -> new NewClusterToml(this, members, folder).toString(),
+                (file, toml) -> LocalClusterConfig.read(file, toml, List.of()));
+    }
+
+    /** As {@link #writeTo}, for an application. Its admin ports are those of {@link NewApplicationToml#ADMIN}. */
+    public ReplicaReading writeApplicationTo(ClusterFolder folder, boolean overwrite) throws IOException {
+        return write(folder, overwrite, members -> NewApplicationToml.of(this, members), NewApplicationToml::read);
+    }
+
+    /** Reads a config by way of a file, and throws an {@link IllegalArgumentException} if it has mistakes. */
+    private interface Trial<T> {
+        T read(Path file, String toml) throws IOException;
+    }
+
+    private <T> T write(
+            ClusterFolder folder,
+            boolean overwrite,
+            Function<List<NewClusterToml.MemberText>, String> text,
+            Trial<T> trial)
+            throws IOException {
         if (folder.hasConfig() && !overwrite) {
             throw new IllegalStateException(folder.config() + " is there already, and stays as it is");
         }
@@ -125,8 +149,8 @@ public record NewCluster(
         }
         Path temporary = folder.path().resolve("quorate.toml.tmp");
         try {
-            String toml = toml(folder);
-            Config config = LocalClusterConfig.read(temporary, toml, List.of());
+            String toml = text.apply(members());
+            T config = trial.read(temporary, toml);
             if (tls) {
                 NodeCertificates.issue(folder.tls(), name, CERTIFICATE_VALIDITY, nodes + spares, this::hostsOf);
             }
@@ -143,7 +167,7 @@ public record NewCluster(
         }
     }
 
-    private String toml(ClusterFolder folder) throws IOException {
+    private List<NewClusterToml.MemberText> members() throws IOException {
         List<Integer> firsts = new ArrayList<>(List.of(peerPort, clientPort, httpPort));
         firsts.addAll(otherPorts.values());
         int wanted = Collections.frequency(firsts, 0) * nodes;
@@ -165,7 +189,7 @@ public record NewCluster(
                     otherAddresses));
         }
         requireDistinctPorts(members);
-        return new NewClusterToml(this, members, folder).toString();
+        return members;
     }
 
     private static void requireDistinctPorts(List<NewClusterToml.MemberText> members) {

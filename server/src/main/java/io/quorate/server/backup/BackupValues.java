@@ -2,9 +2,8 @@ package io.quorate.server.backup;
 
 import io.quorate.api.BackupStatus;
 import io.quorate.api.Settings;
-import io.quorate.backup.schedule.SchedulerProvider;
+import io.quorate.config.reader.BackupTable;
 import io.quorate.runtime.backup.ScheduledBackup;
-import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import java.util.Optional;
 
@@ -15,8 +14,7 @@ public final class BackupValues {
 
     public BackupValues(NodeBackups backups, NodeConfig config) {
         this.backups = backups;
-        this.settings = BackupConfig.location(config.values())
-                .map(any -> Settings.of(new SchedulerProvider(), BackupConfig.given(config.values())));
+        this.settings = BackupTable.location(config.values()).map(any -> BackupTable.typed(config.values()));
     }
 
     /** For {@code default}, the worst of the node's namespaces. Empty without backups. */

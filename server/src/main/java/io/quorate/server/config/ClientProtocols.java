@@ -1,10 +1,9 @@
 package io.quorate.server.config;
 
-import io.quorate.api.Setting;
 import io.quorate.api.Settings;
+import io.quorate.config.reader.Schema;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvProtocol;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -37,12 +36,7 @@ public final class ClientProtocols {
 
     /** A protocol's own settings, from the values of a config. */
     public static Settings settings(KvFrontEndProvider protocol, Map<String, String> values) {
-        Map<String, String> given = new HashMap<>();
-        for (Setting setting : protocol.settings()) {
-            String key = settingKey(protocol, setting.key());
-            given.put(setting.key(), values.getOrDefault(key, setting.defaultValue()));
-        }
-        return Settings.of(protocol, given);
+        return Settings.of(protocol, Schema.below(settingKey(protocol, ""), protocol, values));
     }
 
     /**

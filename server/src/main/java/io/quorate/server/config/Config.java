@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.config.reader.References;
 import io.quorate.server.dialect.Numbers;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.internal.TypedText;
+import io.quorate.config.reader.ReplicaKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,9 +19,9 @@ final class ConfigAliases {
     private static final Map<String, String> KEYS = Map.of(
             "consensus.storage_type", ConfigSchema.STORAGE,
             "consensus.transport_type", ConfigSchema.TRANSPORT,
-            "consensus.performance.max_concurrent_requests", ConfigSchema.PENDING,
-            "consensus.max_outstanding_proposals", ConfigSchema.PENDING,
-            "database.base_path", ConfigSchema.DATA_DIR);
+            "consensus.performance.max_concurrent_requests", ReplicaKeys.PENDING,
+            "consensus.max_outstanding_proposals", ReplicaKeys.PENDING,
+            "database.base_path", ReplicaKeys.DATA_DIR);
 
     private static final Map<String, String> TRANSPORTS = Map.of("memory", "inmemory", "tcp", "grpc");
 

@@ -2,11 +2,12 @@ package io.quorate.server.config;
 
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
+import io.quorate.config.reader.Part;
+import io.quorate.config.reader.TransportChangeTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public final class ConfigReference {
 
     /** Creates the reference from the settings that the server and all providers on the class path declare. */
     public ConfigReference() {
-        for (Part part : Part.values()) {
+        for (Part part : NodeConfig.PARTS) {
             names.put(
                     part.key(),
                     part.providers().names().stream().map(ConfigReference::code).collect(Collectors.joining(", ")));
@@ -95,7 +96,7 @@ public final class ConfigReference {
     public String markdown() {
         List<Setting> left = new ArrayList<>(schema.settings().values());
         Map<String, List<Setting>> parts = new LinkedHashMap<>();
-        for (Part part : Part.values()) {
+        for (Part part : NodeConfig.PARTS) {
             for (Provider provider : defaultFirst(part)) {
                 String prefix = part.key(provider, "");
                 List<Setting> own = startingWith(prefix, left);
@@ -104,7 +105,7 @@ public final class ConfigReference {
             }
         }
         for (String transport : Part.TRANSPORT.providers().names()) {
-            left.removeAll(startingWith(TransportChangeConfig.prefixOf(transport), left));
+            left.removeAll(startingWith(TransportChangeTable.prefixOf(transport), left));
         }
         while (!left.isEmpty()) {
             String key = left.get(0).key();
@@ -144,7 +145,7 @@ public final class ConfigReference {
         return "\n## "
                 + prefix.substring(0, prefix.length() - 1)
                 + "\n\nThe "
-                + part.name().toLowerCase(Locale.ROOT)
+                + part.kind()
                 + " `"
                 + provider.name()
                 + "`: "

@@ -1,66 +1,50 @@
 package io.quorate.server.config;
 
 import io.quorate.admin.access.AdminAccess;
-import io.quorate.api.EngineLimits;
-import io.quorate.api.NodeId;
-import io.quorate.api.Provider;
-import io.quorate.api.Providers;
 import io.quorate.api.Setting;
-import io.quorate.api.Settings;
+import io.quorate.config.reader.BackupTable;
+import io.quorate.config.reader.Part;
+import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.config.reader.Schema;
+import io.quorate.config.reader.Similar;
+import io.quorate.config.reader.TransportChangeTable;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Work;
 import io.quorate.kv.protocol.KvFrontEndProvider;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** All settings: the server's own, and those of all providers. */
-final class ConfigSchema {
+final class ConfigSchema extends Schema {
 
     static final String MODE = "deployment.mode";
-    static final String CLUSTER = "cluster.name";
-    static final String FOUNDING = "cluster.founding";
     static final String FOUNDED_FILE = "cluster.founded_file";
     static final String SERVE_ALONE = "cluster.serve_alone";
     static final String ENGINE = Part.ENGINE.key();
     static final String TRANSPORT = Part.TRANSPORT.key();
     static final String STORAGE = Part.STORAGE.key();
-    static final String STORE = Part.STORE.key();
-    static final String COMMAND_BYTES = "consensus.command_bytes_max";
-    static final String PENDING = "consensus.pending_proposals_max";
-    static final String PENDING_BYTES = "consensus.pending_bytes_max";
-    static final String PENDING_READS = "consensus.pending_reads_max";
-    static final String PROPOSAL_TIMEOUT = "consensus.proposal_timeout";
+    static final String STORE = NodeConfig.STORE.key();
     static final String KEY_BYTES = "kv.key_bytes_max";
     static final String VALUE_BYTES = "kv.value_bytes_max";
     static final String DIGEST_INTERVAL = "kv.digest_interval";
     static final String ALLOW_DOWNGRADE = "kv.allow_downgrade";
     static final String FAULT_INJECTION = "kv.fault_injection";
-    static final String DATA_DIR = "server.data_dir";
     static final String ZONE = "server.zone";
     static final String LISTEN = "server.listen";
-    static final String BIND = "server.bind";
     static final String CONNECTIONS = "server.connections_max";
     static final String BUFFER_BYTES = "server.buffer_bytes_max";
     static final String HTTP_LISTEN = "http.listen";
     static final String HTTP_TLS = "http.tls";
-    static final String INSECURE = "server.insecure";
     static final String TLS_CERTIFICATE = "server.tls_certificate";
     static final String TLS_KEY = "server.tls_key";
     static final String TLS_TRUST = "server.tls_trust";
     static final String TLS_CLIENTS = "server.tls_clients";
     static final String ROUTING = "server.routing";
-    static final String USERS = "server.users";
     static final String NODE_TOKEN_FILE = "server.node_token_file";
     static final String ADMIN = "server.admin";
     static final String LOG_LEVEL = "log.level";
@@ -76,8 +60,6 @@ final class ConfigSchema {
     /** The value of {@link #TLS_CLIENTS} that lets clients in without certificates. */
     static final String OPTIONAL = "optional";
 
-    static final String MEMBERS = "cluster.members";
-
     /** Matches an unknown config key that looks like the setting for a client protocol's address. */
     private static final Pattern PROTOCOL_KEY =
             Pattern.compile("(?:server\\.|quorate_server_)?([a-z][a-z0-9-]*)_(?:listen|address)");
@@ -85,25 +67,21 @@ final class ConfigSchema {
     /** The additional client protocols, each of which has its own config keys. */
     final List<KvFrontEndProvider> protocols = ClientProtocols.further();
 
-    private final Map<Part, Providers<? extends Provider>> providers = new EnumMap<>(Part.class);
-
-    private final Map<String, Setting> members = new LinkedHashMap<>();
-    private final Map<String, Setting> settings = new TreeMap<>();
-
     ConfigSchema() {
         addMemberSettings();
-        Stream.of(
-                        consensusSettings(),
-                        kvSettings(),
-                        serverSettings(),
-                        securitySettings(),
-                        logSettings(),
-                        BackupConfig.settings(),
-                        TransportChangeConfig.settings(providers(Part.TRANSPORT)))
-                .flatMap(List::stream)
-                .forEach(this::add);
+        NodeConfig.PARTS.forEach(this::add);
+        add(ReplicaKeys.settings("raft", "grpc"));
+        amend(ReplicaKeys.COMMAND_BYTES, "Unless it is set, a transaction may have 2 MiB.");
+        amend(ReplicaKeys.PENDING_BYTES, "The default shrinks with a heap below 768 MiB.");
+        add(clusterSettings());
+        add(kvSettings());
+        add(serverSettings());
+        add(securitySettings());
+        add(logSettings());
+        add(ReplicaKeys.BACKUP, BackupTable.settings());
+        add(TransportChangeTable.settings(providers(Part.TRANSPORT)));
         for (KvFrontEndProvider protocol : protocols) {
-            add(Setting.text(
+            add(List.of(Setting.text(
                     ClientProtocols.listenKey(protocol.name()),
                     "",
                     "The address at which clients are served over "
@@ -112,35 +90,15 @@ final class ConfigSchema {
                             + protocol.defaultPort()
                             + "; if empty, the member's "
                             + ClientProtocols.addressKey(protocol.name())
-                            + ", if it has one."));
-            for (Setting setting : protocol.settings()) {
-                add(setting.withKey(ClientProtocols.settingKey(protocol, setting.key())));
-            }
-        }
-        for (Part part : Part.values()) {
-            for (Provider provider : providers(part).all()) {
-                addProvider(part, provider);
-            }
+                            + ", if it has one.")));
+            add(ClientProtocols.settingKey(protocol, ""), protocol.settings());
         }
     }
 
-    /** All providers of a part. They are cached, since {@link Part#providers} searches all jars. */
-    Providers<? extends Provider> providers(Part part) {
-        return providers.computeIfAbsent(part, Part::providers);
-    }
-
-    private static List<Setting> consensusSettings() {
-        EngineLimits limits = EngineLimits.DEFAULT;
+    private static List<Setting> clusterSettings() {
         return List.of(
                 Setting.choice(
                         MODE, "Whether the node is a member of a cluster, or runs alone.", "replicated", "standalone"),
-                Setting.text(CLUSTER, "quorate", "The name of the cluster; nodes refuse those of other clusters."),
-                Setting.choice(
-                        FOUNDING,
-                        "When nodes without data bootstrap a new cluster: once all voters are up, once a majority is, or only after 'quorate cluster found'. With majority, empty nodes bootstrap a second cluster while those with the data are down.",
-                        "all",
-                        "majority",
-                        "manual"),
                 Setting.path(
                         FOUNDED_FILE,
                         "",
@@ -148,44 +106,7 @@ final class ConfigSchema {
                 Setting.bool(
                         SERVE_ALONE,
                         false,
-                        "Lets a node that starts serve its further namespaces without an answer from a peer. Give it for one start only: writes are lost if the node's files are an older copy, or a namespace was deleted meanwhile."),
-                Setting.text(
-                        ENGINE,
-                        "raft",
-                        "The engine with which a new cluster starts. Afterwards a node runs the engine recorded in its data, which 'quorate cluster switch-engine' changes."),
-                Setting.text(TRANSPORT, "grpc", "The transport that connects the nodes."),
-                Setting.text(STORAGE, "wal", "The storage that keeps the engine's log."),
-                Setting.size(
-                        COMMAND_BYTES,
-                        limits.commandBytesMax(),
-                        1024,
-                        16 << 20,
-                        "The largest command that the node admits from clients. Unless it is set, a transaction may have 2 MiB."),
-                Setting.number(
-                        PENDING,
-                        limits.pendingProposalsMax(),
-                        1,
-                        10_000_000,
-                        "The most proposals that may wait for their outcome. Load shedding refuses further proposals."),
-                Setting.size(
-                        PENDING_BYTES,
-                        limits.pendingBytesMax(),
-                        1 << 20,
-                        16L << 30,
-                        "The most bytes of commands that may wait for their outcome. The default"
-                                + " shrinks with a heap below 768 MiB."),
-                Setting.number(
-                        PENDING_READS,
-                        limits.pendingReadsMax(),
-                        1,
-                        10_000_000,
-                        "The most reads that may wait for their outcome. Load shedding refuses further reads."),
-                Setting.duration(
-                        PROPOSAL_TIMEOUT,
-                        limits.proposalTimeout(),
-                        Duration.ofMillis(10),
-                        Duration.ofMinutes(10),
-                        "The timeout of a proposal; after it, the outcome is reported as unknown."));
+                        "Lets a node that starts serve its further namespaces without an answer from a peer. Give it for one start only: writes are lost if the node's files are an older copy, or a namespace was deleted meanwhile."));
     }
 
     private static List<Setting> kvSettings() {
@@ -226,7 +147,6 @@ final class ConfigSchema {
 
     private static List<Setting> serverSettings() {
         return List.of(
-                Setting.path(DATA_DIR, "data", "The directory in which each node has its folder, node-ID."),
                 Setting.text(
                         ZONE,
                         "",
@@ -238,7 +158,7 @@ final class ConfigSchema {
                                 + " the member's client_address, or localhost:50051 if"
                                 + " standalone."),
                 Setting.text(
-                        BIND,
+                        ReplicaKeys.BIND,
                         "",
                         "The host on which to listen for clients and pages, such as 0.0.0.0; if empty, the hosts of the member's addresses."),
                 Setting.choice(
@@ -273,7 +193,7 @@ final class ConfigSchema {
         return List.of(
                 Setting.bool(HTTP_TLS, false, "Serves the pages over HTTPS, with the certificate for clients."),
                 Setting.bool(
-                        INSECURE,
+                        ReplicaKeys.INSECURE,
                         false,
                         "Allows listening beyond this machine without encryption, or without authentication."),
                 Setting.path(
@@ -293,7 +213,7 @@ final class ConfigSchema {
                         "required",
                         OPTIONAL),
                 Setting.path(
-                        USERS,
+                        ReplicaKeys.USERS,
                         "",
                         "The file with the users and their roles; it may change while the node"
                                 + " runs. If empty, every caller is admitted, unless the stored users require a login."),
@@ -345,15 +265,8 @@ final class ConfigSchema {
     }
 
     private void addMemberSettings() {
-        addMember(new Setting(
-                "id",
-                Setting.Type.NUMBER,
-                "",
-                List.of(),
-                1,
-                NodeId.MAX,
-                "Its node ID, which no other member has or has had. Required."));
-        addMember(Setting.text("address", "", "Its address for other nodes, usually host:port. Required."));
+        addMember(ReplicaKeys.MEMBER_ID);
+        addMember(ReplicaKeys.MEMBER_ADDRESS);
         addMember(Setting.text(
                 "client_address",
                 "",
@@ -364,87 +277,19 @@ final class ConfigSchema {
                     "",
                     "Its address for clients over " + protocol.title() + ", host:port; if empty, it has none."));
         }
-        addMember(Setting.text(
-                "http_address", "", "The address of its pages over HTTP, host:port; if empty, it" + " has none."));
+        addMember(ReplicaKeys.MEMBER_PAGES);
         addMember(Setting.text(
                 "zone", "", "Its zone, unless server.zone is set. All nodes without one count as one zone."));
-        addMember(Setting.choice(
-                "role", "Whether it votes; a learner only replicates until it is promoted.", "voter", "learner"));
+        addMember(ReplicaKeys.MEMBER_ROLE);
     }
 
-    private void addMember(Setting setting) {
-        addOnce(members, setting);
+    @Override
+    public List<String> wordsOf(String key) {
+        return key.equals(HTTP_LISTEN) ? List.of(NodeConfigs.OFF) : super.wordsOf(key);
     }
 
-    private void add(Setting setting) {
-        addOnce(settings, setting);
-    }
-
-    private static void addOnce(Map<String, Setting> all, Setting setting) {
-        if (all.putIfAbsent(setting.key(), setting) != null) {
-            throw new IllegalStateException("two settings are called "
-                    + setting.key()
-                    + ": a client protocol on the class path needs another name");
-        }
-    }
-
-    /** The settings of one member, by their key within that member's table in the config file. */
-    Map<String, Setting> memberSettings() {
-        return members;
-    }
-
-    private void addProvider(Part part, Provider provider) {
-        for (Setting setting : provider.settings()) {
-            String key = part.key(provider, setting.key());
-            settings.put(key, setting.withKey(key));
-        }
-    }
-
-    Map<String, Setting> settings() {
-        return settings;
-    }
-
-    /** The words that have a meaning for a setting of text. */
-    List<String> wordsOf(String key) {
-        for (Part part : Part.values()) {
-            if (part.key().equals(key)) {
-                return providers(part).names();
-            }
-        }
-        if (key.equals(TransportChangeConfig.TO)) {
-            return providers(Part.TRANSPORT).names();
-        }
-        return key.equals(HTTP_LISTEN) ? List.of(NodeConfigs.OFF) : List.of();
-    }
-
-    static String environmentName(String key) {
-        return "QUORATE_" + key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
-    }
-
-    /** Gives typed access to {@code values}, which must be complete and valid. */
-    Settings typed(Map<String, String> values) {
-        return Settings.of(
-                new Provider() {
-                    @Override
-                    public String name() {
-                        return "config";
-                    }
-
-                    @Override
-                    public String description() {
-                        return "all settings";
-                    }
-
-                    @Override
-                    public List<Setting> settings() {
-                        return List.copyOf(settings.values());
-                    }
-                },
-                values);
-    }
-
-    /** The error message for an unknown key, with a suggestion if a known key is similar. */
-    static String unknown(String key, Collection<String> known) {
+    @Override
+    protected String unknown(String key, Collection<String> known) {
         Matcher address = PROTOCOL_KEY.matcher(key.toLowerCase(Locale.ROOT));
         if (address.matches()) {
             List<String> protocols = KvFrontEndProvider.all().names();

@@ -1,6 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.Settings;
+import io.quorate.config.reader.ReplicaKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,7 @@ final class HeapDefaults {
     /** Returns the config with default sizes that fit this process's heap. Sizes that an operator has set are kept. */
     static Config fit(Config config, ProcessLimits process) {
         Settings typed = new ConfigSchema().typed(config.values());
-        long commandBytes = typed.size(ConfigSchema.COMMAND_BYTES);
+        long commandBytes = typed.size(ReplicaKeys.COMMAND_BYTES);
         Map<String, String> values = new HashMap<>(config.values());
         for (String key : config.values().keySet()) {
             String name = key.substring(key.lastIndexOf('.') + 1);

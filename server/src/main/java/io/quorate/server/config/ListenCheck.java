@@ -1,6 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.HostPort;
+import io.quorate.config.reader.ReplicaKeys;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -33,7 +34,7 @@ record ListenCheck(String lack) {
         return hasUsers(text) || needsCertificates
                 ? ANYWHERE
                 : new ListenCheck("and admits everybody; set %s, require certificates with %s"
-                        .formatted(ConfigSchema.USERS, ConfigSchema.TLS_TRUST));
+                        .formatted(ReplicaKeys.USERS, ConfigSchema.TLS_TRUST));
     }
 
     /** The check for the pages, which only a users file closes. */
@@ -47,19 +48,19 @@ record ListenCheck(String lack) {
         return hasUsers(text)
                 ? ANYWHERE
                 : new ListenCheck("and shows the pages to everybody; set %s, give %s a loopback address"
-                        .formatted(ConfigSchema.USERS, ConfigSchema.HTTP_LISTEN));
+                        .formatted(ReplicaKeys.USERS, ConfigSchema.HTTP_LISTEN));
     }
 
     private static ListenCheck withoutEncryption(String key, UnaryOperator<String> text) {
-        return new ListenCheck("without encryption; set " + key + (hasUsers(text) ? "" : " and " + ConfigSchema.USERS));
+        return new ListenCheck("without encryption; set " + key + (hasUsers(text) ? "" : " and " + ReplicaKeys.USERS));
     }
 
     private static boolean isInsecure(UnaryOperator<String> text) {
-        return text.apply(ConfigSchema.INSECURE).equals("true");
+        return text.apply(ReplicaKeys.INSECURE).equals("true");
     }
 
     private static boolean hasUsers(UnaryOperator<String> text) {
-        return !text.apply(ConfigSchema.USERS).isEmpty();
+        return !text.apply(ReplicaKeys.USERS).isEmpty();
     }
 
     /** The mistake in an address, as a phrase to print after the setting's key; empty if there is none. */
@@ -80,6 +81,6 @@ record ListenCheck(String lack) {
         return lack.isEmpty() || HostPort.isLoopback(host)
                 ? Optional.empty()
                 : Optional.of("'%s' can be reached from other machines, %s, or set %s = true if that is meant"
-                        .formatted(shown, lack, ConfigSchema.INSECURE));
+                        .formatted(shown, lack, ReplicaKeys.INSECURE));
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.server.config;
 
 import io.quorate.api.internal.TypedText;
+import io.quorate.config.reader.ConfigPaths;
+import io.quorate.config.reader.PlainPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,19 +24,48 @@ record MisplacedData(Path config, String text, Path workingDirectory) {
             "(?m)^# .*quorate (?:serve --config|config check) (/.*)/quorate\\.toml" + "(?: --node 1)?\\s*$");
 
     /**
+     * Resolves {@code server.data_dir}.
+     *
+     * @throws IllegalArgumentException if the config's nodes have data elsewhere, or these are another cluster's; the
+     *     message is worded to follow the setting's name
+     */
+    String resolve(String given) {
+        Path resolved = ConfigPaths.of(config).resolve(given);
+        Optional<Path> other = find(Path.of(given), resolved);
+        if (other.isPresent()
+                && !Path.of(given).isAbsolute()
+                && !NodeFolder.allIn(resolved).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "leads to %s, but there are data of nodes in %s as well; move the current folder of each node into one of them, name that in data_dir, and move the other away"
+                            .formatted(resolved, other.get()));
+        }
+        if (other.isEmpty() && isOfTheOriginal(Path.of(given))) {
+            throw new IllegalArgumentException(
+                    "is %s, the data of the cluster from which this config was copied; for a cluster of its own, write data_dir = \"data\" under [server]"
+                            .formatted(resolved));
+        }
+        if (other.isPresent()) {
+            throw new IllegalArgumentException(
+                    "leads to %s, but there are data of nodes in %s; to go on with those, write data_dir = \"%s\" under [server]; otherwise move them away"
+                            .formatted(resolved, other.get(), other.get()));
+        }
+        return resolved.toString();
+    }
+
+    /**
      * Another directory with nodes of this config; empty if there is none.
      *
      * @param given {@code server.data_dir} as it is written
      * @param resolved where it leads
      */
-    Optional<Path> find(Path given, Path resolved) {
+    private Optional<Path> find(Path given, Path resolved) {
         return (given.isAbsolute() ? movedWithConfig(given) : inWorkingDirectory(given))
                 .filter(other -> !isSame(other, resolved))
                 .filter(this::hasOwnNodes);
     }
 
     /** Whether this is a copy of a config that still exists, and whose nodes have their data in {@code given}. */
-    boolean isOfTheOriginal(Path given) {
+    private boolean isOfTheOriginal(Path given) {
         return originOf(given)
                         .map(origin -> origin.resolve("quorate.toml"))
                         .filter(original -> Files.exists(original) && !isSame(original, config))
@@ -49,7 +80,7 @@ record MisplacedData(Path config, String text, Path workingDirectory) {
     }
 
     private Optional<Path> movedWithConfig(Path given) {
-        return originOf(given).map(origin -> ConfigPaths.folderOf(config).resolve(origin.relativize(given)));
+        return originOf(given).map(origin -> ConfigPaths.of(config).folder().resolve(origin.relativize(given)));
     }
 
     private Optional<Path> inWorkingDirectory(Path given) {

@@ -1,8 +1,7 @@
 package io.quorate.server.config;
 
-import java.util.Comparator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.quorate.config.reader.ConfigError;
+import java.util.List;
 
 /**
  * A mistake in a config.
@@ -13,24 +12,10 @@ import java.util.regex.Pattern;
  */
 public record Mistake(String origin, String key, String problem) {
 
-    /**
-     * Orders mistakes by their line and column in the config file. Mistakes from other sources, such as environment
-     * variables, come last.
-     */
-    static final Comparator<Mistake> IN_READING_ORDER = Comparator.comparing(
-                    (Mistake mistake) -> !place(mistake).matches())
-            .thenComparingInt(mistake -> numberOf(mistake, 1))
-            .thenComparingInt(mistake -> numberOf(mistake, 2));
-
-    private static final Pattern PLACE = Pattern.compile(".*:(\\d{1,9}):(\\d{1,9})");
-
-    private static Matcher place(Mistake mistake) {
-        return PLACE.matcher(mistake.origin);
-    }
-
-    private static int numberOf(Mistake mistake, int part) {
-        Matcher place = place(mistake);
-        return place.matches() ? Integer.parseInt(place.group(part)) : 0;
+    public static List<Mistake> of(List<ConfigError> errors) {
+        return errors.stream()
+                .map(error -> new Mistake(error.origin(), error.key(), error.problem()))
+                .toList();
     }
 
     @Override

@@ -4,17 +4,27 @@ import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.FoundingRule;
+import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
+import io.quorate.api.TransportProvider;
+import io.quorate.config.reader.BackupTable;
+import io.quorate.config.reader.Part;
+import io.quorate.config.reader.PeerPort;
+import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.config.reader.TransportChangeTable;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.program.CallLimits;
+import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.BackupSchedulerProvider;
+import io.quorate.runtime.dual.DualTransportProvider;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,6 +83,12 @@ public record NodeConfig(
         CallLimits callLimits,
         boolean faultInjection,
         long digestInterval) {
+
+    /** The part that keeps keys and values. */
+    public static final Part STORE = new Part("store", "kv.store", "kv.", KvStoreProvider::all);
+
+    /** All pluggable parts of a node. */
+    public static final List<Part> PARTS = List.of(Part.ENGINE, Part.TRANSPORT, Part.STORAGE, STORE);
 
     /** The default of {@link #digestInterval}. */
     public static final long DIGEST_INTERVAL = 10_000;
@@ -180,8 +196,7 @@ public record NodeConfig(
 
     /** When this node begins a new cluster, if it has no data. */
     public FoundingRule founding() {
-        return FoundingRule.valueOf(values.getOrDefault(ConfigSchema.FOUNDING, FoundingRule.DEFAULT.name())
-                .toUpperCase(Locale.ROOT));
+        return ReplicaKeys.founding(values);
     }
 
     /** The file that says that the cluster was founded; empty if the config names none. */
@@ -189,5 +204,31 @@ public record NodeConfig(
         return Optional.ofNullable(values.get(ConfigSchema.FOUNDED_FILE))
                 .filter(file -> !file.isEmpty())
                 .map(Path::of);
+    }
+
+    /** The provider of this node's transports, which have a second port during a change. */
+    public TransportProvider transportProvider() {
+        TransportProvider main = Providers.transports().named(transport);
+        return TransportChangeTable.of(values)
+                .<TransportProvider>map(change -> new DualTransportProvider(main, change))
+                .orElse(main);
+    }
+
+    List<PeerPort> peerPorts() {
+        return members.stream()
+                .filter(member -> member.id().equals(self))
+                .flatMap(own -> PeerPort.of(values, own.address()).stream())
+                .toList();
+    }
+
+    /** Where this node listens at its second port; empty if it has none. */
+    public Optional<HostPort> secondPort() {
+        return peerPorts().stream().filter(PeerPort::isSecond).findFirst().flatMap(PeerPort::listening);
+    }
+
+    /** The scheduler of this node's backups; empty if it has none. */
+    public Optional<BackupScheduler> openBackups() {
+        return BackupTable.location(values)
+                .map(_ -> BackupSchedulerProvider.open(self, dataDirectory, BackupTable.given(values)));
     }
 }

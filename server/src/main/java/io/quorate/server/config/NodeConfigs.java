@@ -3,19 +3,20 @@ package io.quorate.server.config;
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
 import io.quorate.api.Settings;
 import io.quorate.api.TransportChange;
+import io.quorate.config.reader.Part;
+import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.config.reader.TransportChangeTable;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvTls;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,19 +58,19 @@ public final class NodeConfigs {
             throw new IllegalArgumentException("node " + self + " is not among the members; add it to cluster.members");
         }
         Settings typed = new ConfigSchema().typed(config.values());
-        Map<Part, Map<String, String>> settings = new EnumMap<>(Part.class);
-        for (Part part : Part.values()) {
+        Map<Part, Map<String, String>> settings = new HashMap<>();
+        for (Part part : NodeConfig.PARTS) {
             Provider provider = part.providers().named(config.text(part.key()));
             settings.put(part, part.given(provider, config.values()));
         }
         // From step 2 of a change on, the member's address has the new transport.
         Optional<TransportChange> moved =
-                TransportChangeConfig.of(config.values()).filter(change -> change.step() == 2);
+                TransportChangeTable.of(config.values()).filter(change -> change.step() == 2);
         moved.ifPresent(change -> settings.put(Part.TRANSPORT, change.settings()));
         KvLimits sizes = kvLimits(config, typed, mode);
         return new NodeConfig(
                 mode,
-                new ClusterId(config.text(ConfigSchema.CLUSTER)),
+                new ClusterId(config.text(ReplicaKeys.CLUSTER)),
                 self,
                 members,
                 config.text(ConfigSchema.ENGINE),
@@ -78,7 +79,7 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.STORE),
                 settings,
                 engineSettings(config),
-                Path.of(config.text(ConfigSchema.DATA_DIR)).resolve("node-" + self),
+                ReplicaKeys.nodeFolder(config.values(), self),
                 clientAddress(config, members, self),
                 frontEnds(config, self),
                 clients(config, self),
@@ -137,12 +138,7 @@ public final class NodeConfigs {
      * set.
      */
     private static String bound(Config config, String address) {
-        String host = config.text(ConfigSchema.BIND);
-        return host.isEmpty()
-                ? address
-                : HostPort.findLenient(address)
-                        .map(at -> new HostPort(host, at.port()).toString())
-                        .orElse(address);
+        return ReplicaKeys.bound(config.text(ReplicaKeys.BIND), address);
     }
 
     private static Map<String, FrontEndAddresses> frontEnds(Config config, NodeId self) {
@@ -170,9 +166,9 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.TLS_CLIENTS).equals(ConfigSchema.OPTIONAL)
                         ? ClientCertificates.OPTIONAL
                         : ClientCertificates.REQUIRED,
-                file(config, ConfigSchema.USERS, self),
+                file(config, ReplicaKeys.USERS, self),
                 file(config, ConfigSchema.NODE_TOKEN_FILE, self),
-                Boolean.parseBoolean(config.text(ConfigSchema.INSECURE)));
+                Boolean.parseBoolean(config.text(ReplicaKeys.INSECURE)));
     }
 
     private static Optional<KvTls> clientTls(Config config, NodeId self) {
@@ -217,8 +213,8 @@ public final class NodeConfigs {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));
         int value = Math.toIntExact(typed.size(ConfigSchema.VALUE_BYTES));
         int usual = new KvLimits(key, value + CALL_OVERHEAD_BYTES).commandBytesMax();
-        int setting = Math.toIntExact(typed.size(ConfigSchema.COMMAND_BYTES));
-        boolean isGiven = config.origins().containsKey(ConfigSchema.COMMAND_BYTES);
+        int setting = Math.toIntExact(typed.size(ReplicaKeys.COMMAND_BYTES));
+        boolean isGiven = config.origins().containsKey(ReplicaKeys.COMMAND_BYTES);
         if (mode == DeploymentMode.REPLICATED) {
             return new KvLimits(key, value, isGiven ? setting : Math.min(setting, usual));
         }
@@ -226,13 +222,7 @@ public final class NodeConfigs {
     }
 
     private static EngineLimits engineLimits(Settings typed) {
-        long commandBytes = Math.max(ENGINE_COMMAND_BYTES_MIN, typed.size(ConfigSchema.COMMAND_BYTES));
-        return new EngineLimits(
-                Math.toIntExact(commandBytes),
-                Math.toIntExact(typed.number(ConfigSchema.PENDING)),
-                // Nothing compares the two for a standalone node, which ignores this one.
-                Math.max(commandBytes, typed.size(ConfigSchema.PENDING_BYTES)),
-                Math.toIntExact(typed.number(ConfigSchema.PENDING_READS)),
-                typed.duration(ConfigSchema.PROPOSAL_TIMEOUT));
+        return ReplicaKeys.engineLimits(
+                typed, Math.max(ENGINE_COMMAND_BYTES_MIN, typed.size(ReplicaKeys.COMMAND_BYTES)));
     }
 }

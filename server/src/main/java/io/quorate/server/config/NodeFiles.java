@@ -5,21 +5,22 @@ import io.quorate.admin.access.UsersFile;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
-import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
-import io.quorate.api.Settings;
-import io.quorate.api.TransportChange;
-import io.quorate.api.TransportProvider;
+import io.quorate.config.reader.ConfigError;
+import io.quorate.config.reader.PeerPort;
+import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Checks whether a node can use the files that its config names. */
@@ -27,7 +28,7 @@ public final class NodeFiles {
 
     private final Config config;
     private final NodeId self;
-    private final List<Mistake> mistakes = new ArrayList<>();
+    private final List<ConfigError> mistakes = new ArrayList<>();
 
     /** The certificates and authorities that could be read, each with the config key that names its file. */
     private final Map<CertificateValidity, String> certificates = new LinkedHashMap<>();
@@ -46,8 +47,8 @@ public final class NodeFiles {
         files.checkClients();
         files.checkPeers();
         files.checkExpiry(Instant.now());
-        files.mistakes.sort(Mistake.IN_READING_ORDER);
-        return files.mistakes;
+        files.mistakes.sort(ConfigError.IN_READING_ORDER);
+        return Mistake.of(files.mistakes);
     }
 
     /**
@@ -88,7 +89,7 @@ public final class NodeFiles {
     }
 
     private void checkClients() {
-        check(ConfigSchema.USERS, UsersFile::check);
+        check(ReplicaKeys.USERS, UsersFile::check);
         check(ConfigSchema.NODE_TOKEN_FILE, KvToken::read);
         int known = mistakes.size();
         boolean hasCertificate = check(ConfigSchema.TLS_CERTIFICATE, file -> {});
@@ -133,35 +134,26 @@ public final class NodeFiles {
     }
 
     private void checkPeers() {
-
-        Optional<TransportProvider> transport = Providers.transports().find(config.text(ConfigSchema.TRANSPORT));
-        if (config.isStandalone() || transport.isEmpty() || !hasClusterName()) {
+        if (config.isStandalone() || !hasClusterName()) {
             return;
         }
-        Optional<TransportChange> change = TransportChangeConfig.of(config.values());
-        if (change.isEmpty() || change.get().step() == 1) {
-            TransportProvider old = transport.get();
-            checkPeers(old, Part.TRANSPORT.settings(old, config.values()), Part.TRANSPORT.key(old, ""));
+        ClusterId cluster = new ClusterId(config.text(ReplicaKeys.CLUSTER));
+        Set<String> checked = new HashSet<>();
+        for (PeerPort port : PeerPort.of(config.values(), "")) {
+            if (checked.add(port.prefix())) {
+                port.fileProblems(cluster, self)
+                        .forEach(problem -> mistake(port.prefix() + problem.key(), problem.problem()));
+                port.certificates(cluster, self)
+                        .forEach(each -> certificates.putIfAbsent(each, port.prefix() + "tls_certificate"));
+            }
         }
-        if (change.isPresent()) {
-            TransportProvider to = Providers.transports().named(change.get().transport());
-            checkPeers(to, Settings.of(to, change.get().settings()), TransportChangeConfig.prefixOf(to.name()));
-        }
-    }
-
-    private void checkPeers(TransportProvider provider, Settings settings, String prefix) {
-        ClusterId cluster = new ClusterId(config.text(ConfigSchema.CLUSTER));
-        provider.fileProblems(settings, cluster, self)
-                .forEach(problem -> mistake(prefix + problem.key(), problem.problem()));
-        provider.certificates(settings, cluster, self)
-                .forEach(each -> certificates.putIfAbsent(each, prefix + "tls_certificate"));
     }
 
     private boolean hasClusterName() {
-        return config.mistakes().stream().noneMatch(mistake -> mistake.key().equals(ConfigSchema.CLUSTER));
+        return config.mistakes().stream().noneMatch(mistake -> mistake.key().equals(ReplicaKeys.CLUSTER));
     }
 
     private void mistake(String key, String problem) {
-        mistakes.add(new Mistake(config.origin(key), key, problem));
+        mistakes.add(new ConfigError(config.origin(key), key, problem));
     }
 }

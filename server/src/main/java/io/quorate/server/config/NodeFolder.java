@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.internal.DurableFiles;
+import io.quorate.config.reader.PlainPath;
 import io.quorate.runtime.backup.SetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,10 @@
 package io.quorate.server.config;
 
-import io.quorate.api.HostPort;
-import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.TransportChange;
+import io.quorate.api.SettingProblem;
+import io.quorate.config.reader.PeerPort;
+import io.quorate.config.reader.ReplicaKeys;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,6 @@ import java.util.Optional;
 
 /** Checks whether a node can open its ports, as far as its config alone shows that. */
 public final class NodePorts {
-    private static final String PEER_ADDRESS = ConfigSchema.MEMBERS + ".address";
-
     private final Config config;
     private final NodeConfig node;
 
@@ -46,90 +43,49 @@ public final class NodePorts {
                 .map(mistake -> mistake.key() + " " + mistake.problem());
     }
 
-    /** The address for peers, if the transport has a port. */
-    private Optional<HostPort> peerAddress() {
-        Map<String, String> transport = node.settingsOf(Part.TRANSPORT);
-        if (config.isStandalone() || !transport.containsKey("insecure")) {
-            return Optional.empty();
-        }
-        String bind = transport.getOrDefault("bind", "");
-        return node.members().stream()
-                .filter(member -> member.id().equals(node.self()))
-                .map(Member::address)
-                .findFirst()
-                .flatMap(HostPort::findLenient)
-                .map(address -> bind.isEmpty() ? address : new HostPort(bind, address.port()));
+    private List<PeerPort> peerPorts() {
+        return config.isStandalone() ? List.of() : node.peerPorts();
     }
 
-    /**
-     * @param ofNumericHost whether to look at an IP address, or else at a name, which only the node's own machine can
-     *     resolve
-     */
     private Optional<Mistake> exposure(boolean ofNumericHost) {
-        Optional<TransportChange> change = TransportChangeConfig.of(config.values());
-        // At step 2, the main port has the settings of the second, which name the right keys.
-        return change.flatMap(to -> exposure(
-                        secondPort(), to.settings(), TransportChangeConfig.prefixOf(to.transport()), ofNumericHost))
-                .or(() -> exposure(
-                        peerAddress(),
-                        node.settingsOf(Part.TRANSPORT),
-                        "transport." + node.transport() + ".",
-                        ofNumericHost));
-    }
-
-    private Optional<HostPort> secondPort() {
-        return config.isStandalone() ? Optional.empty() : TransportChangeConfig.secondPort(node);
-    }
-
-    private Optional<Mistake> exposure(
-            Optional<HostPort> port, Map<String, String> transport, String prefix, boolean ofNumericHost) {
-        if (!transport.getOrDefault("tls_certificate", "").isEmpty()
-                || !transport.containsKey("insecure")
-                || "true".equals(transport.get("insecure"))) {
-            return Optional.empty();
-        }
-        String key = transport.getOrDefault("bind", "").isEmpty() ? PEER_ADDRESS : prefix + "bind";
-        return port.map(HostPort::host)
-                .filter(host -> !HostPort.isLoopback(host))
-                .filter(host -> host.matches("[0-9.]+|.*:.*") == ofNumericHost)
-                .map(host -> mistake(
-                        key,
-                        "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
-                                .formatted(host, prefix)));
+        return peerPorts().reversed().stream()
+                .flatMap(port -> port.exposure(ofNumericHost, port.prefix() + "tls_certificate").stream())
+                .findFirst()
+                .map(this::mistake);
     }
 
     private List<Mistake> collisions() {
         Map<String, String> addresses = new LinkedHashMap<>();
-        peerAddress().ifPresent(address -> addresses.put(PEER_ADDRESS, address.toString()));
+        addPeerPort(false, addresses);
         addresses.put(keyOf(ConfigSchema.LISTEN, "client_address"), node.clientAddress());
         node.frontEnds()
                 .forEach((protocol, at) -> addresses.put(
                         keyOf(ClientProtocols.listenKey(protocol), ClientProtocols.addressKey(protocol)), at.listen()));
         addresses.put(keyOf(ConfigSchema.HTTP_LISTEN, "http_address"), node.httpAddress());
+        addPeerPort(true, addresses);
+        return PeerPort.collisions(addresses).stream().map(this::mistake).toList();
+    }
 
-        secondPort().ifPresent(address -> addresses.put(TransportChangeConfig.PORT_OFFSET, address.toString()));
-        Map<String, String> owners = new HashMap<>();
-        List<Mistake> mistakes = new ArrayList<>();
-        addresses.forEach((key, address) -> {
-            String owner = owners.putIfAbsent(address, key);
-            if (owner != null && !address.endsWith(":0")) {
-                mistakes.add(mistake(key, "'" + address + "' is taken by " + owner));
+    private void addPeerPort(boolean second, Map<String, String> addresses) {
+        for (PeerPort port : peerPorts()) {
+            if (port.isSecond() == second) {
+                port.listening().ifPresent(address -> addresses.put(port.key(), address.toString()));
             }
-        });
-        return mistakes;
+        }
     }
 
     private String keyOf(String listenKey, String memberKey) {
-        return config.text(listenKey).isEmpty() ? ConfigSchema.MEMBERS + "." + memberKey : listenKey;
+        return config.text(listenKey).isEmpty() ? ReplicaKeys.MEMBERS + "." + memberKey : listenKey;
     }
 
-    private Mistake mistake(String key, String problem) {
+    private Mistake mistake(SettingProblem problem) {
+        String key = problem.key();
         String origin = config.members().stream()
-                .filter(member -> key.startsWith(ConfigSchema.MEMBERS))
+                .filter(member -> key.startsWith(ReplicaKeys.MEMBERS))
                 .filter(member -> member.id().equals(node.self()))
                 .map(Config.MemberConfig::origin)
                 .findFirst()
                 .orElse(config.origin(key));
-        return new Mistake(origin, key, problem);
+        return new Mistake(origin, key, problem.problem());
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.api.Settings;
+import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.protocol.ClientBudget;
@@ -160,7 +161,7 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
         } else if (heapBytes < forCommands) {
             found.add(
                     "its heap of %d MiB may run out with the largest commands; give every member a heap of %d MiB, or lower %s"
-                            .formatted(heapBytes / MIB, forCommands / MIB, ConfigSchema.COMMAND_BYTES));
+                            .formatted(heapBytes / MIB, forCommands / MIB, ReplicaKeys.COMMAND_BYTES));
         }
         if (new ConfigSchema().typed(config.values()).size(CallLimits.BYTES_SETTING) > heapBytes / 4) {
             found.add(

@@ -1,8 +1,8 @@
 package io.quorate.server.config;
 
 import io.quorate.admin.access.AdminAccess;
-import io.quorate.admin.access.TokenText;
 import io.quorate.api.internal.TypedText;
+import io.quorate.config.reader.ReplicaKeys;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -45,11 +45,6 @@ final class SecurityChecks {
         checkAdmin(insecure);
     }
 
-    /** Whether a setting that takes a file name was given a token instead. */
-    static boolean isMisplacedToken(String key, String value) {
-        return List.of(ConfigSchema.USERS, ConfigSchema.NODE_TOKEN_FILE).contains(key) && TokenText.isToken(value);
-    }
-
     /**
      * Whether a setting from another product's config file looks as if it restricts access, as one for TLS or a
      * password does.
@@ -76,14 +71,14 @@ final class SecurityChecks {
     }
 
     private void checkUsers(boolean standalone, boolean insecure) {
-        if (!isGiven(ConfigSchema.USERS)) {
+        if (!isGiven(ReplicaKeys.USERS)) {
 
             return;
         }
         boolean isKnown = isGiven(ConfigSchema.NODE_TOKEN_FILE) || isGiven(ConfigSchema.TLS_TRUST);
         if (!standalone && !isKnown) {
             mistake.accept(
-                    ConfigSchema.USERS,
+                    ReplicaKeys.USERS,
                     "lets no node call another one: give them certificates, with "
                             + ConfigSchema.TLS_TRUST
                             + ", or a token, with "
@@ -91,7 +86,7 @@ final class SecurityChecks {
         }
         if (insecure && !isGiven(ConfigSchema.TLS_CERTIFICATE)) {
             warning.accept("tokens are sent as plain text, and can be read in transit: "
-                    + ConfigSchema.USERS
+                    + ReplicaKeys.USERS
                     + " without "
                     + ConfigSchema.TLS_CERTIFICATE);
         }
@@ -100,13 +95,13 @@ final class SecurityChecks {
     private void checkAdmin(boolean insecure) {
         if (text.apply(ConfigSchema.ADMIN).equals(AdminAccess.OPEN.word())
                 && !insecure
-                && !isGiven(ConfigSchema.USERS)) {
+                && !isGiven(ReplicaKeys.USERS)) {
             mistake.accept(
                     ConfigSchema.ADMIN,
                     "lets everybody who reaches the node change its cluster; take \"local\", name "
-                            + ConfigSchema.USERS
+                            + ReplicaKeys.USERS
                             + ", or set "
-                            + ConfigSchema.INSECURE
+                            + ReplicaKeys.INSECURE
                             + " = true if that is meant");
         }
     }

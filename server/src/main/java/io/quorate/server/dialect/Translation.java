@@ -5,6 +5,8 @@ import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.internal.TypedText;
+import io.quorate.config.reader.ConfigError;
+import io.quorate.config.reader.ConfigSources;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,22 +17,13 @@ import java.util.Optional;
 /** A config in the dialect of another program, translated to the settings of Quorate. */
 public final class Translation {
 
-    /**
-     * A mistake in a key of the file.
-     *
-     * @param origin the location of the key
-     * @param key the key as the file has it
-     * @param problem the end of a sentence that begins with the key
-     */
-    public record Problem(String origin, String key, String problem) {}
-
     private static final String TRANSPORT = "consensus.transport";
     private static final String GRPC = "transport.grpc.";
 
     private final Map<String, Given> values = new LinkedHashMap<>();
     private final List<Map<String, Given>> members = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<ConfigError> problems = new ArrayList<>();
     private Numbers numbers = Numbers.OWN;
     private Map<String, Given> rest = Map.of();
 
@@ -41,13 +34,8 @@ public final class Translation {
         if (before != null
                 && !before.origin().equals(value.origin())
                 && !before.text().equals(value.text())) {
-            remark(overridden(key, before.origin(), value.origin()));
+            remark(ConfigSources.overridden(key, before.origin(), value.origin()));
         }
-    }
-
-    /** The warning for a setting that has different values at two places in a file. */
-    public static String overridden(String setting, String ignored, String counts) {
-        return "%s has no effect, since %s sets %s too".formatted(ignored, counts, setting);
     }
 
     /** Adds a member, given as a map with the same keys as a {@code cluster.members} table of the config. */
@@ -113,7 +101,7 @@ public final class Translation {
     }
 
     void problem(String key, Given value, String problem) {
-        problems.add(new Problem(value.origin(), key, problem));
+        problems.add(new ConfigError(value.origin(), key, problem));
     }
 
     void numbers(Numbers found) {
@@ -158,7 +146,7 @@ public final class Translation {
         return remarks;
     }
 
-    public List<Problem> problems() {
+    public List<ConfigError> problems() {
         return problems;
     }
 

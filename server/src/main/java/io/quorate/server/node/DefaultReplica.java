@@ -19,9 +19,7 @@ import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.start.Opening;
 import io.quorate.server.access.Gate;
 import io.quorate.server.backup.NodeBackups;
-import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.TransportChangeConfig;
 import io.quorate.server.digest.DigestThread;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.frontend.PortOpener;
@@ -90,7 +88,7 @@ final class DefaultReplica {
         KvStore store = home.services().addResource(files.openStore());
         VersionedStore versions = new VersionedStore(store);
         StoredState state =
-                new StoredState(home, store, versions, new NodeBackups(config, BackupConfig.open(config), versions));
+                new StoredState(home, store, versions, new NodeBackups(config, config.openBackups(), versions));
         return new KvReplica(
                 state,
                 home.log().isPresent()
@@ -123,7 +121,7 @@ final class DefaultReplica {
                 Settings.of(engines.needed(first), config.engineSettings(first)),
                 Objects.hash(log.storage().incarnation(), System.nanoTime()));
         Group group = GroupBuilder.of(context, first, engines)
-                .addresses(TransportChangeConfig.provider(config)::addressProblem)
+                .addresses(config.transportProvider()::addressProblem)
                 .housekeeping(housekeeping)
                 .joinPoints(transport::belongsTo)
                 .build();

@@ -2,8 +2,8 @@ package io.quorate.server.node;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
+import io.quorate.config.reader.Part;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

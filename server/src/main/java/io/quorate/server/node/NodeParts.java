@@ -13,6 +13,7 @@ import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.internal.DurableFiles;
+import io.quorate.config.reader.Part;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
@@ -23,9 +24,7 @@ import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.config.Part;
 import io.quorate.server.config.ProcessLimits;
-import io.quorate.server.config.TransportChangeConfig;
 import io.quorate.server.digest.RebuiltStateMachine;
 import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
@@ -68,7 +67,7 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
                         config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
                         config.kvLimits(),
                         config.mode() == DeploymentMode.STANDALONE,
-                        Settings.of(provider, config.settingsOf(Part.STORE))));
+                        Settings.of(provider, config.settingsOf(NodeConfig.STORE))));
         try {
             if (NodeRepair.isOn(config)) {
                 store.verify();
@@ -161,7 +160,7 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
 
     private Transport connect(UUID incarnation, String firstEngine, int payloadBytesMax) {
         Engines engines = Engines.onClassPath(config::engineSettings);
-        TransportProvider provider = TransportChangeConfig.provider(config);
+        TransportProvider provider = config.transportProvider();
         TransportLimits usual = TransportLimits.DEFAULT;
         long queueBytes = ProcessLimits.current().scaled(usual.queueBytesMax());
         TransportLimits limits =

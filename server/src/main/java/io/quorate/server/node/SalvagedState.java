@@ -21,7 +21,6 @@ import io.quorate.runtime.generation.Survivors;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.config.Part;
 import io.quorate.server.config.StandaloneIdentity;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -253,6 +252,6 @@ public record SalvagedState(
                 folder.resolve(NodeConfig.STORE_FOLDER),
                 config.kvLimits(),
                 false,
-                Settings.of(stores(config), config.settingsOf(Part.STORE)));
+                Settings.of(stores(config), config.settingsOf(NodeConfig.STORE)));
     }
 }

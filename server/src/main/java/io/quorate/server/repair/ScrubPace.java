@@ -3,8 +3,8 @@ package io.quorate.server.repair;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
+import io.quorate.config.reader.Part;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.config.reader.ConfigPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +26,13 @@ class ConfigPathsTest {
         workingDirectory = Files.createDirectories(directory.resolve("there"));
     }
 
-    private ConfigPaths paths(Path config, String text) throws IOException {
+    private MisplacedData paths(Path config, String text) throws IOException {
         Files.writeString(config, text);
-        return new ConfigPaths(config, text, workingDirectory);
+        return new MisplacedData(config, text, workingDirectory);
     }
 
     /** The paths of a config that 0.1.0 wrote for the folder {@code original}. */
-    private ConfigPaths writtenFor(Path original) throws IOException {
+    private MisplacedData writtenFor(Path original) throws IOException {
         return paths(
                 folder.resolve("quorate.toml"),
                 "# Start a node:  quorate serve --config " + original + "/quorate.toml --node 1\n# Every key\n");
@@ -43,34 +44,33 @@ class ConfigPathsTest {
 
     @Test
     void relativePathsAreRelativeToTheFileByEachLinkToIt() throws IOException {
-        ConfigPaths paths = paths(folder.resolve("quorate.toml"), "");
-        assertThat(paths.data("data")).isEqualTo(folder.resolve("data").toString());
-        assertThat(paths.data("./x/../../data"))
+        MisplacedData paths = paths(folder.resolve("quorate.toml"), "");
+        assertThat(paths.resolve("data")).isEqualTo(folder.resolve("data").toString());
+        assertThat(paths.resolve("./x/../../data"))
                 .isEqualTo(directory.resolve("data").toString());
-        assertThat(paths.file("users")).isEqualTo(folder + "/users");
-        assertThat(paths.file("")).isEmpty();
-        assertThat(paths.data("/data")).isEqualTo("/data");
+        assertThat(ConfigPaths.of(paths.config()).resolve("users").toString()).isEqualTo(folder + "/users");
+        assertThat(paths.resolve("/data")).isEqualTo("/data");
 
         Path link = Files.createSymbolicLink(workingDirectory.resolve("link"), folder);
-        assertThat(Path.of(paths(link.resolve("quorate.toml"), "").data("../data")))
+        assertThat(Path.of(paths(link.resolve("quorate.toml"), "").resolve("../data")))
                 .isEqualTo(directory.resolve("data"));
         Path fileLink = workingDirectory.resolve("linked.toml");
         Files.createSymbolicLink(fileLink, Path.of("link/quorate.toml"));
-        assertThat(Path.of(paths(fileLink, "").data("data")).getParent().toRealPath())
+        assertThat(Path.of(paths(fileLink, "").resolve("data")).getParent().toRealPath())
                 .isEqualTo(folder);
     }
 
     @Test
     void dataInTheWorkingDirectoryAreRefusedWithThePathToWrite() throws IOException {
-        ConfigPaths paths = paths(folder.resolve("quorate.toml"), "");
+        MisplacedData paths = paths(folder.resolve("quorate.toml"), "");
         Path old = workingDirectory.resolve("data");
         begin(old);
 
         assertRefused(paths, "data", old);
-        assertThat(paths.data(old.toString())).isEqualTo(old.toString());
+        assertThat(paths.resolve(old.toString())).isEqualTo(old.toString());
 
         begin(folder.resolve("data"));
-        assertThatThrownBy(() -> paths.data("data"))
+        assertThatThrownBy(() -> paths.resolve("data"))
                 .hasMessageContaining("move the current folder of each node")
                 .hasMessageNotContaining("write data_dir");
     }
@@ -79,16 +79,18 @@ class ConfigPathsTest {
     void aCopiedConfigNeverTakesTheDataOfItsOriginal() throws IOException {
         Path original = directory.resolve("original");
         begin(original.resolve("data"));
-        ConfigPaths paths = writtenFor(original);
-        assertThat(paths.data(original + "/data")).as("a config that has moved").isEqualTo(original + "/data");
+        MisplacedData paths = writtenFor(original);
+        assertThat(paths.resolve(original + "/data"))
+                .as("a config that has moved")
+                .isEqualTo(original + "/data");
 
         Files.writeString(original.resolve("quorate.toml"), "");
-        assertThatThrownBy(() -> paths.data(original + "/data"))
+        assertThatThrownBy(() -> paths.resolve(original + "/data"))
                 .hasMessageContaining("from which this config was copied");
     }
 
-    private static void assertRefused(ConfigPaths paths, String given, Path advised) {
-        assertThatThrownBy(() -> paths.data(given))
+    private static void assertRefused(MisplacedData paths, String given, Path advised) {
+        assertThatThrownBy(() -> paths.resolve(given))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("write data_dir = \"" + advised + "\"");
     }
@@ -98,8 +100,8 @@ class ConfigPathsTest {
         begin(folder.resolve("data"));
         Files.createSymbolicLink(workingDirectory.resolve("data"), folder.resolve("data"));
 
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
-        assertThat(writtenFor(folder).data(folder + "/data")).isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").resolve("data")).isEqualTo(folder + "/data");
+        assertThat(writtenFor(folder).resolve(folder + "/data")).isEqualTo(folder + "/data");
     }
 
     @Test
@@ -107,16 +109,16 @@ class ConfigPathsTest {
         Path other = Files.writeString(workingDirectory.resolve("other.toml"), "");
         begin(workingDirectory.resolve("data"));
         new NodeFolder(workingDirectory.resolve("data/node-1")).startedBy(other);
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").resolve("data")).isEqualTo(folder + "/data");
     }
 
     @Test
     void aNewClusterNeverTakesDataInTheWorkingDirectory() throws IOException {
         begin(workingDirectory.resolve("data"));
         Files.writeString(workingDirectory.resolve("users"), "");
-        ConfigPaths paths = paths(folder.resolve("quorate.toml"), ConfigReader.RELATIVE_PATHS);
-        assertThat(paths.data("data")).isEqualTo(folder + "/data");
-        assertThat(paths.file("users")).isEqualTo(folder + "/users");
+        MisplacedData paths = paths(folder.resolve("quorate.toml"), ConfigReader.RELATIVE_PATHS);
+        assertThat(paths.resolve("data")).isEqualTo(folder + "/data");
+        assertThat(ConfigPaths.of(paths.config()).resolve("users").toString()).isEqualTo(folder + "/users");
     }
 
     @Test
@@ -125,19 +127,19 @@ class ConfigPathsTest {
         Files.writeString(data.resolve("node-1.tgz"), "");
         Files.writeString(data.resolve("node-2"), "");
         Files.createDirectories(data.resolve("node-exporter/textfile"));
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").resolve("data")).isEqualTo(folder + "/data");
     }
 
     @Test
     void dataThatWereMovedOrCopiedWithTheConfigAreRefusedWithThePathToWrite() throws IOException {
         Path original = directory.resolve("original");
         Path moved = folder.resolve("data");
-        ConfigPaths paths = writtenFor(original);
+        MisplacedData paths = writtenFor(original);
         begin(moved);
 
         assertRefused(paths, original + "/data", moved);
-        assertThat(paths.data(moved.toString())).isEqualTo(moved.toString());
-        assertThat(paths.data("/disk/data")).isEqualTo("/disk/data");
+        assertThat(paths.resolve(moved.toString())).isEqualTo(moved.toString());
+        assertThat(paths.resolve("/disk/data")).isEqualTo("/disk/data");
 
         begin(original.resolve("data"));
         assertRefused(paths, original + "/data", moved);
@@ -148,6 +150,6 @@ class ConfigPathsTest {
         Path original = directory.resolve("original");
         begin(original.resolve("data"));
 
-        assertThat(writtenFor(original).data(original + "/data")).isEqualTo(original + "/data");
+        assertThat(writtenFor(original).resolve(original + "/data")).isEqualTo(original + "/data");
     }
 }

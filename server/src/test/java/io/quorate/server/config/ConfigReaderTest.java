@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
+import io.quorate.config.reader.Part;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +130,7 @@ class ConfigReaderTest {
                 .read(file, Map.of("QUORATE_KV_STOR", "x", "QUORATE_SERVER_INSECURE", "yes"), List.of("nonsense"));
         assertThat(messages(config))
                 .containsExactlyInAnyOrder(
-                        file + ":2:1: kv.store 'nosuch' is unknown; on the class path: " + known(Part.STORE),
+                        file + ":2:1: kv.store 'nosuch' is unknown; on the class path: " + known(NodeConfig.STORE),
                         file + ":3:1: kv.store2 is a list where one value is expected",
                         "environment: QUORATE_KV_STOR is no setting; did you mean" + " QUORATE_KV_STORE?",
                         "environment QUORATE_SERVER_INSECURE: server.insecure must be true or" + " false, not 'yes'",

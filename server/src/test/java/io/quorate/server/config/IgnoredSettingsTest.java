@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
+import io.quorate.config.reader.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class IgnoredSettingsTest {
     @Test
     void aSettingOfAPartIsReportedUnlessThatPartIsChosen() {
         ConfigSchema schema = new ConfigSchema();
-        for (Part part : Part.values()) {
+        for (Part part : NodeConfig.PARTS) {
             for (Provider provider : part.providers().all()) {
                 for (Setting setting : provider.settings()) {
                     String key = part.key(provider, setting.key());

@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.config.reader.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.quorate.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.config.reader.OtherVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,6 @@ class OtherVariablesTest {
                 .forEach(found -> names.add(found.group()));
         assertThat(names).contains("QUORATE_NAMESPACE");
         names.addAll(List.of("QUORATE_ENDPOINTS", "QUORATE_DIR"));
-        assertThat(names).noneMatch(name -> OtherVariables.isMistake(name, "x", Set.of()));
+        assertThat(names).noneMatch(name -> OtherVariables.isMistake(name, "x"));
     }
 }

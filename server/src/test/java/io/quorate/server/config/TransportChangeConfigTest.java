@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
+import io.quorate.config.reader.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class TransportChangeConfigTest {
         assertThat(first.settingsOf(Part.TRANSPORT)).doesNotContainEntry("keepalive", "2s");
         assertThat(second.transport()).isEqualTo("grpc");
         assertThat(second.settingsOf(Part.TRANSPORT)).containsEntry("keepalive", "2s");
-        assertThat(TransportChangeConfig.secondPort(second)).contains(new HostPort("localhost", 7101));
+        assertThat(second.secondPort()).contains(new HostPort("localhost", 7101));
     }
 
     @ParameterizedTest

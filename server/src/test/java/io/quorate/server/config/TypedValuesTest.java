@@ -3,6 +3,8 @@ package io.quorate.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Setting;
+import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.config.reader.SavedToml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +124,7 @@ class TypedValuesTest {
         String toml = STANDALONE + "server.data_dir\u00A0= 'my data\u00A0'";
 
         Config trimmed = valid(toml, Map.of());
-        assertThat(trimmed.text(ConfigSchema.DATA_DIR)).endsWith("/my data");
+        assertThat(trimmed.text(ReplicaKeys.DATA_DIR)).endsWith("/my data");
         assertThat(trimmed.warnings()).anyMatch(line -> line.contains("without U+00A0"));
     }
 
@@ -131,7 +133,7 @@ class TypedValuesTest {
         Path data = Files.createDirectory(folder.resolve("data "));
 
         assertThat(valid(STANDALONE + "server.data_dir = 'data '", Map.of()).values())
-                .containsEntry(ConfigSchema.DATA_DIR, data.toString());
+                .containsEntry(ReplicaKeys.DATA_DIR, data.toString());
     }
 
     @Test
@@ -185,20 +187,9 @@ class TypedValuesTest {
 
             Config config = valid(toml, Map.of("STATE", "/other"));
 
-            assertThat(config.values()).containsEntry(ConfigSchema.DATA_DIR, data.toString());
+            assertThat(config.values()).containsEntry(ReplicaKeys.DATA_DIR, data.toString());
             assertThat(config.warnings()).anyMatch(line -> line.contains("is not expanded"));
         }
-    }
-
-    @Test
-    void secretIsAWholeReferenceOrTakenAsItIs() {
-        TypedValues typed = new TypedValues(new ConfigSchema(), Map.of("P", " a${b\u00A0"), path -> false);
-
-        assertThat(typed.expanded("kv.other.password", "${P}", "1")).isEqualTo(" a${b\u00A0");
-        assertThat(typed.mistakes).isEmpty();
-        typed.expanded("kv.other.password", "x${P}y", "2");
-        typed.expanded("kv.other.password", "x$${y", "3");
-        assertThat(typed.mistakes).hasSize(2).noneMatch(each -> each.problem().contains("x$"));
     }
 
     @Test

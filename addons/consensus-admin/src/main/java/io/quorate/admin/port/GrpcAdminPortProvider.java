@@ -35,6 +35,16 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
     }
 
     @Override
+    public List<SettingProblem> problems(Plan plan) {
+        return new AdminSettings(plan).problems();
+    }
+
+    @Override
+    public List<SettingProblem> fileProblems(Plan plan) {
+        return new PortSettings(name(), plan).fileProblems();
+    }
+
+    @Override
     public Port open(Plan plan) {
         return openChecked("the admin port", parts -> {
             AdminSettings settings = new AdminSettings(plan);

@@ -27,6 +27,16 @@ public final class GrpcClientPortProvider implements AdminPortProvider {
     }
 
     @Override
+    public List<SettingProblem> problems(Plan plan) {
+        return new ClientPortSettings(plan).problems();
+    }
+
+    @Override
+    public List<SettingProblem> fileProblems(Plan plan) {
+        return new PortSettings(name(), plan).fileProblems();
+    }
+
+    @Override
     public Port open(Plan plan) {
         return GrpcAdminPortProvider.openChecked("the client port", parts -> {
             ClientPortSettings settings = new ClientPortSettings(plan);

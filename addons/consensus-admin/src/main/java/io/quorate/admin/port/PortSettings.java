@@ -1,6 +1,7 @@
 package io.quorate.admin.port;
 
 import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersFile;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
 import io.quorate.api.Setting;
@@ -77,6 +78,27 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
                             .formatted(address(), access)));
         }
         return problems;
+    }
+
+    /** The files that cannot be used. */
+    List<SettingProblem> fileProblems() {
+        List<SettingProblem> problems = new ArrayList<>();
+        for (String key : List.of(TLS_CERTIFICATE, TLS_KEY, TLS_TRUST, USERS)) {
+            file(key).flatMap(file -> SettingProblem.ofUnreadable(key, file)).ifPresent(problems::add);
+        }
+        if (problems.isEmpty()) {
+            tryFile(problems, TLS_CERTIFICATE, () -> tls().ifPresent(TlsFiles::load));
+            tryFile(problems, USERS, () -> users().ifPresent(UsersFile::check));
+        }
+        return problems;
+    }
+
+    private static void tryFile(List<SettingProblem> problems, String key, Runnable reading) {
+        try {
+            reading.run();
+        } catch (IllegalArgumentException e) {
+            problems.add(new SettingProblem(key, "cannot be used: " + e.getMessage()));
+        }
     }
 
     /** What problems call the address, which is no setting. */

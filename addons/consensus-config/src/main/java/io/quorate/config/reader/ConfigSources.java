@@ -1,11 +1,7 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import io.quorate.api.Setting;
 import io.quorate.api.internal.TypedText;
-import io.quorate.server.dialect.Form;
-import io.quorate.server.dialect.Given;
-import io.quorate.server.dialect.Numbers;
-import io.quorate.server.dialect.Translation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -13,64 +9,127 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tomlj.TomlArray;
 import org.tomlj.TomlParseError;
-import org.tomlj.TomlParseResult;
 import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 
-/** The values of a config, by full key: from a file, then the environment, then --set. */
-final class ConfigSources {
+/**
+ * The values of a config as they were given, by full key. A source that is read later wins: a file, then the
+ * environment, then properties and {@code --set}.
+ */
+public class ConfigSources {
 
-    /** The error for an unsupported key in another program's config, if that key may restrict access. */
-    private static final String MAY_PROTECT = "is not supported, and may be a setting of security; set server.tls_*,"
-            + " transport.grpc.tls_* and server.users instead";
+    /** The key under which a member's table has its own place. */
+    public static final String TABLE = "";
 
     /** The origin of the values of {@code --set}. */
     static final String SET = "--set";
 
+    private static final String FILE = "the file";
     private static final String ENVIRONMENT = "environment";
+    private static final String PROPERTY_PREFIX = "quorate.";
 
-    final Map<String, ConfigValue> values = new TreeMap<>();
-    final List<Map<String, ConfigValue>> members = new ArrayList<>();
-    final ConfigAliases aliases;
-    final List<Mistake> mistakes = new ArrayList<>();
-    final List<String> warnings = new ArrayList<>();
+    /** The form of the tokens of users. */
+    private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}\\.[\\w-]{43}");
+
+    protected final Schema schema;
+    protected final TypedValues typed;
+    protected final List<Map<String, ConfigValue>> members = new ArrayList<>();
+    protected final List<ConfigError> mistakes = new ArrayList<>();
+    protected final List<String> warnings = new ArrayList<>();
+
+    private final Map<String, ConfigValue> values = new TreeMap<>();
+    private final Map<String, String> environment;
+
+    /** Null until a file has been read. */
+    private @Nullable Path source;
 
     /** Resolves the paths in the file; null without a file. */
-    @Nullable
-    ConfigPaths paths;
+    private @Nullable ConfigPaths paths;
 
-    /** How the config file's member numbers map to node IDs. */
-    Numbers numbers = Numbers.OWN;
-
-    /** The name of the file that was read; null without a file. */
-    @Nullable
-    String fileName;
-
-    private final ConfigSchema schema;
-    private final String protocol;
-    private final Map<String, String> environment;
-    private final TypedValues typed;
-    private boolean isDialect;
-
-    /**
-     * @param protocol the protocol to serve at the client addresses, if the file is in another program's config dialect
-     */
-    ConfigSources(ConfigSchema schema, String protocol, Map<String, String> environment) {
+    /** @param environment serves the references in values, whether or not {@link #readEnvironment} is called */
+    // The callback is not called before a value is read.
+    @SuppressWarnings("this-escape")
+    public ConfigSources(Schema schema, Map<String, String> environment) {
+        this.schema = schema;
         this.environment = environment;
         this.typed = new TypedValues(schema, environment, this::exists);
-        this.schema = schema;
-        this.protocol = protocol;
-        this.aliases = new ConfigAliases(
-                schema.settings().keySet(), schema.providers(Part.TRANSPORT).names());
+    }
+
+    public final Map<String, ConfigValue> values() {
+        return Collections.unmodifiableMap(values);
+    }
+
+    /** The tables of the members, each with its own place under {@link #TABLE}. */
+    public final List<Map<String, ConfigValue>> members() {
+        return Collections.unmodifiableList(members);
+    }
+
+    /** The file that has been read, if any. */
+    public final Optional<Path> file() {
+        return Optional.ofNullable(source);
+    }
+
+    /** Whether a file has been read. */
+    public final boolean hasFile() {
+        return paths != null;
+    }
+
+    /** Whether the file, if there is one, could be read and parsed, so that a key that is not here was not given. */
+    public final boolean isComplete() {
+        return mistakes.stream()
+                .noneMatch(
+                        mistake -> mistake.key().equals(FILE) || mistake.key().equals(ReplicaKeys.MEMBERS));
+    }
+
+    /** Takes the content of the file. */
+    protected void read(Path file, SavedToml saved) {
+        readTable(file, saved.parsed(), "");
+    }
+
+    /** The key that a given one stands for. */
+    protected String key(String given) {
+        return given;
+    }
+
+    /** The value that a given one stands for. */
+    protected String value(String key, String given) {
+        return given;
+    }
+
+    /**
+     * Resolves a path in the file.
+     *
+     * @throws IllegalArgumentException with a message that is worded to follow the setting's name
+     */
+    protected String resolve(String key, String path) {
+        return paths == null ? path : paths.file(path);
+    }
+
+    /** Whether a path starts with the shell's {@code ~}, and no folder of that name exists. */
+    boolean startsWithHome(String path) {
+        return path.startsWith("~/") && !exists("~");
+    }
+
+    /** Whether a setting that takes the name of a file was given a token instead, which no message may repeat. */
+    static boolean isMisplacedToken(String key, String value) {
+        return (key.endsWith(".users") || key.endsWith("token_file"))
+                && TOKEN.matcher(value.strip()).matches();
     }
 
     /** Whether a path exists, beside the file or in the working directory. */
@@ -82,12 +141,11 @@ final class ConfigSources {
         }
     }
 
-    void readFile(Path file) {
-        fileName = String.valueOf(file.getFileName());
+    public final void readFile(Path file) {
         try {
             readToml(file);
         } catch (InvalidPathException e) {
-            mistakes.add(new Mistake(file.toString(), "the file", "names an invalid path: " + e.getMessage()));
+            mistakes.add(new ConfigError(file.toString(), FILE, "names an invalid path: " + e.getMessage()));
         }
     }
 
@@ -95,56 +153,16 @@ final class ConfigSources {
         SavedToml saved;
         try {
             saved = SavedToml.read(file);
-            paths = new ConfigPaths(file, saved.text(), Path.of("").toAbsolutePath());
+            source = file;
+            paths = ConfigPaths.of(file);
         } catch (IOException e) {
-            mistakes.add(new Mistake(file.toString(), "the file", "cannot be read: " + reason(e)));
+            mistakes.add(new ConfigError(file.toString(), FILE, "cannot be read: " + reason(e)));
             return;
         }
-        TomlParseResult toml = saved.parsed();
-        for (TomlParseError error : toml.errors()) {
-            mistakes.add(new Mistake(at(file, error.position()), "the file", saved.explain(error)));
+        for (TomlParseError error : saved.parsed().errors()) {
+            mistakes.add(new ConfigError(at(file, error.position()), FILE, saved.explain(error)));
         }
-        Form.translate(toml, position -> at(file, position), this::ofDialect, protocol)
-                .ifPresentOrElse(this::read, () -> readTable(file, toml, ""));
-    }
-
-    private Given ofDialect(String key, Given given) {
-        return new Given(typed.ofDialect(key, given.text(), given.origin()), given.origin());
-    }
-
-    /** Takes the settings that were translated from another program's dialect. */
-    private void read(Translation translation) {
-        isDialect = true;
-        numbers = translation.numbers();
-        translation.values().forEach((key, given) -> put(key, inFile(given)));
-        for (Map<String, Given> member : translation.members()) {
-            Map<String, ConfigValue> table = new LinkedHashMap<>();
-            member.values().stream()
-                    .findFirst()
-                    .ifPresent(first -> table.put("", new ConfigValue("", first.origin(), true)));
-            member.forEach((key, given) -> table.put(key, inFile(given)));
-            members.add(table);
-        }
-        translation.problems().forEach(p -> mistakes.add(new Mistake(p.origin(), p.key(), p.problem())));
-        warnings.addAll(translation.remarks());
-        List<String> meaningless = new ArrayList<>();
-        new TreeMap<>(translation.rest()).forEach((key, given) -> {
-            if (schema.settings().containsKey(aliases.key(key))) {
-                put(key, inFile(given));
-            } else if (SecurityChecks.isProtection(key, given.text())) {
-                mistakes.add(new Mistake(given.origin(), key, MAY_PROTECT));
-            } else {
-                meaningless.add(key);
-                typed.forget(key, given.origin());
-            }
-        });
-        if (!meaningless.isEmpty()) {
-            warnings.add("has no meaning here: " + String.join(", ", meaningless));
-        }
-    }
-
-    private static ConfigValue inFile(Given given) {
-        return new ConfigValue(given.text().strip(), given.origin(), true);
+        read(file, saved);
     }
 
     private static String reason(IOException e) {
@@ -154,7 +172,7 @@ final class ConfigSources {
         return e instanceof NoSuchFileException ? "it does not exist" : String.valueOf(e.getMessage());
     }
 
-    private static String at(Path file, @Nullable TomlPosition position) {
+    protected static String at(Path file, @Nullable TomlPosition position) {
         return position == null ? file.toString() : file + ":" + position.line() + ":" + position.column();
     }
 
@@ -163,14 +181,24 @@ final class ConfigSources {
             String key = prefix + name;
             Object value = table.get(List.of(name));
             String origin = at(file, table.inputPositionOf(List.of(name)));
-            if (key.equals(ConfigSchema.MEMBERS) && value instanceof TomlArray tables) {
+            if (schema.isList(key)
+                    && value instanceof TomlArray list
+                    && list.toList().stream().allMatch(String.class::isInstance)) {
+                putTyped(
+                        key,
+                        list.toList().stream().map(String::valueOf).collect(Collectors.joining(",")),
+                        origin,
+                        true);
+            } else if (key.equals(ReplicaKeys.MEMBERS) && value instanceof TomlArray tables) {
                 readMembers(file, tables);
-            } else if (key.equals(ConfigSchema.MEMBERS)) {
-                mistakes.add(new Mistake(origin, key, "must be a list of tables, each under [[" + key + "]]"));
+            } else if (key.equals(ReplicaKeys.MEMBERS) && !(schema.isList(key) && value instanceof String)) {
+                mistakes.add(new ConfigError(origin, key, "must be a list of tables, each under [[" + key + "]]"));
             } else if (value instanceof TomlTable nested) {
                 readTable(file, nested, key + ".");
             } else if (value instanceof TomlArray) {
-                mistakes.add(new Mistake(origin, key, "is a list where one value is expected"));
+                String problem =
+                        schema.isList(key) ? "must list texts in quotes" : "is a list where one value is expected";
+                mistakes.add(new ConfigError(origin, key, problem));
             } else {
                 putTyped(key, String.valueOf(value), origin, true);
             }
@@ -181,15 +209,15 @@ final class ConfigSources {
         for (int i = 0; i < array.size(); i++) {
             String origin = at(file, array.inputPositionOf(i));
             if (!(array.get(i) instanceof TomlTable table)) {
-                mistakes.add(new Mistake(origin, ConfigSchema.MEMBERS, "must be a list of tables"));
+                mistakes.add(new ConfigError(origin, ReplicaKeys.MEMBERS, "must be a list of tables"));
                 continue;
             }
             Map<String, ConfigValue> member = new LinkedHashMap<>();
-            member.put("", new ConfigValue("", origin, true));
+            member.put(TABLE, new ConfigValue("", origin, true));
             for (String name : table.keySet()) {
                 String place = at(file, table.inputPositionOf(List.of(name)));
                 String written = String.valueOf(table.get(List.of(name)));
-                String text = typed.expanded(ConfigSchema.MEMBERS + "." + name, written, place);
+                String text = typed.expanded(ReplicaKeys.MEMBERS + "." + name, written, place);
                 Setting setting = schema.memberSettings().get(name);
                 member.put(name, new ConfigValue(setting == null ? text : setting.canonical(text), place, true));
             }
@@ -197,19 +225,15 @@ final class ConfigSources {
         }
     }
 
-    void readEnvironment() {
-        String named = environment.getOrDefault(OtherVariables.CONFIG, "");
-        if (!named.isEmpty() && (fileName == null || !named.endsWith(fileName))) {
-            warnings.add(OtherVariables.CONFIG + " has no effect: name the file with --config or CONFIG_PATH");
-        }
+    public final void readEnvironment() {
         Map<String, String> keys = new TreeMap<>();
-        schema.settings().keySet().forEach(key -> keys.put(ConfigSchema.environmentName(key), key));
+        schema.settings().keySet().forEach(key -> keys.put(Schema.environmentName(key), key));
         new TreeMap<>(environment).forEach((name, value) -> {
             String key = keys.get(name);
             if (key != null) {
                 readVariable(name, key, value);
-            } else if (OtherVariables.isMistake(name, value, keys.keySet())) {
-                mistakes.add(new Mistake(ENVIRONMENT, name, ConfigSchema.unknown(name, keys.keySet())));
+            } else if (OtherVariables.isMistake(name, value)) {
+                mistakes.add(new ConfigError(ENVIRONMENT, name, schema.unknown(name, keys.keySet())));
             }
         });
     }
@@ -225,11 +249,11 @@ final class ConfigSources {
                 .or(() -> Optional.ofNullable(schema.settings().get(key)).map(Setting::defaultValue))
                 .orElse("");
         if (TypedText.stripped(value).isEmpty() && !other.isEmpty()) {
-            mistakes.add(new Mistake(
+            mistakes.add(new ConfigError(
                     origin,
                     key,
                     "is empty, and would replace "
-                            + (SecurityChecks.isMisplacedToken(key, other) || TypedText.isSecret(key)
+                            + (isMisplacedToken(key, other) || TypedText.isSecret(key)
                                     ? "the value in the file"
                                     : "'" + other + "'")
                             + ": give the variable a value, or unset it"));
@@ -238,29 +262,60 @@ final class ConfigSources {
         }
     }
 
-    void readSets(List<String> sets) {
-        for (String set : sets) {
-            int equals = set.indexOf('=');
-            if (equals < 1) {
-                mistakes.add(new Mistake(SET, "'" + set + "'", "is not key=value"));
-            } else {
-                putTyped(
-                        TypedText.stripped(set.substring(0, equals)),
-                        set.substring(equals + 1).strip(),
-                        SET,
-                        false);
+    /**
+     * Reads the system properties that begin with {@code quorate.}. Builds and tools have such properties too, so an
+     * unknown one counts only if it resembles a key, or begins with the name of a table.
+     */
+    public final void readProperties(Properties properties) {
+        Set<String> known = schema.settings().keySet();
+        for (String name : new TreeSet<>(properties.stringPropertyNames())) {
+            if (!name.startsWith(PROPERTY_PREFIX)) {
+                continue;
+            }
+            String key = name.substring(PROPERTY_PREFIX.length());
+            String table = key.substring(0, key.indexOf('.') + 1);
+            if (Similar.among(known, key).isPresent()
+                    || (!table.isEmpty() && known.stream().anyMatch(each -> each.startsWith(table)))) {
+                readValue(key, properties.getProperty(name, ""), "system property " + name);
             }
         }
     }
 
+    /** Reads the arguments of {@code --set}. */
+    public final void readSets(List<String> sets) {
+        readSets(sets, _ -> SET);
+    }
+
+    /**
+     * Reads overrides, each as {@code key=value}.
+     *
+     * @param origin returns the origin of a key's value
+     */
+    public final void readSets(List<String> sets, UnaryOperator<String> origin) {
+        for (String set : sets) {
+            int equals = set.indexOf('=');
+            if (equals < 1) {
+                mistakes.add(new ConfigError(origin.apply(set), "'" + set + "'", "is not key=value"));
+            } else {
+                String key = TypedText.stripped(set.substring(0, equals));
+                readValue(key, set.substring(equals + 1), origin.apply(key));
+            }
+        }
+    }
+
+    private void readValue(String key, String written, String origin) {
+        putTyped(key, written.strip(), origin, false);
+    }
+
     private void putTyped(String given, String written, String origin, boolean isInFile) {
-        String key = aliases.key(given);
+        String key = key(given);
         put(key, new ConfigValue(typed.expanded(key, written, origin), origin, isInFile));
     }
 
-    private void put(String given, ConfigValue value) {
-        String key = aliases.key(given);
-        String text = aliases.value(key, typed.canonical(key, value.text(), value.origin()));
+    /** Takes a value as it is, without expanding references. */
+    public final void put(String given, ConfigValue value) {
+        String key = key(given);
+        String text = value(key, typed.canonical(key, value.text(), value.origin()));
         ConfigValue before = values.put(key, new ConfigValue(text, value.origin(), value.isInFile()));
         if (before != null && !before.origin().equals(value.origin())) {
             typed.forget(key, before.origin());
@@ -269,8 +324,13 @@ final class ConfigSources {
                 && before.isInFile()
                 && value.isInFile()
                 && !before.text().equals(text)) {
-            warnings.add(Translation.overridden(key, before.origin(), value.origin()));
+            warnings.add(overridden(key, before.origin(), value.origin()));
         }
+    }
+
+    /** The warning for a setting that has different values at two places in a file. */
+    public static String overridden(String setting, String ignored, String counts) {
+        return "%s has no effect, since %s sets %s too".formatted(ignored, counts, setting);
     }
 
     /** Whether a reference in the value at this place could not be expanded. */
@@ -284,14 +344,15 @@ final class ConfigSources {
      * All mistakes in reading order, without secrets. Of a value that could not be expanded, nothing else is reported;
      * and a variable that a value names is no misspelled setting.
      */
-    List<Mistake> reported(List<Mistake> found) {
-        Stream<Mistake> others = found.stream()
+    List<ConfigError> reported(List<ConfigError> found) {
+        Stream<ConfigError> others = found.stream()
                 .filter(mistake -> !isUnexpanded(mistake.key(), mistake.origin()))
                 .filter(mistake -> !(mistake.origin().equals(ENVIRONMENT) && typed.variables.contains(mistake.key())))
-                .map(mistake -> new Mistake(mistake.origin(), mistake.key(), typed.withoutSecrets(mistake.problem())));
+                .map(mistake ->
+                        new ConfigError(mistake.origin(), mistake.key(), typed.withoutSecrets(mistake.problem())));
         return Stream.concat(typed.mistakes.stream(), others)
                 .distinct()
-                .sorted(Mistake.IN_READING_ORDER)
+                .sorted(ConfigError.IN_READING_ORDER)
                 .toList();
     }
 
@@ -302,12 +363,12 @@ final class ConfigSources {
                 .toList();
     }
 
-    References references() {
+    public final References references() {
         Map<String, String> written = new TreeMap<>();
         values.forEach((key, value) -> written(key, value, "").ifPresent(text -> written.put(key, text)));
         for (int i = 0; i < members.size(); i++) {
             String table = members.get(i)
-                    .getOrDefault("", new ConfigValue("", "", true))
+                    .getOrDefault(TABLE, new ConfigValue("", "", true))
                     .origin();
             for (Map.Entry<String, ConfigValue> entry : members.get(i).entrySet()) {
                 String key = References.ofMember(i, entry.getKey());
@@ -318,11 +379,12 @@ final class ConfigSources {
         return new References(written, typed.variables);
     }
 
-    /** @param host the origin of the host, where a dialect writes it apart from the port */
-    private Optional<String> written(String key, ConfigValue value, String host) {
-        return isDialect && value.isInFile()
-                ? typed.restored(
-                        value.text(), Stream.of(value.origin(), host).distinct().toList())
-                : typed.written(key, value);
+    /**
+     * A value as it was written; empty if it has no reference.
+     *
+     * @param host the origin of the host, where a dialect writes it apart from the port
+     */
+    protected Optional<String> written(String key, ConfigValue value, String host) {
+        return typed.written(key, value);
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import io.quorate.api.internal.TypedText;
 import java.util.LinkedHashMap;

@@ -1,111 +1,134 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
+import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.kv.protocol.KvFrontEndProvider;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the members of a cluster, and checks each member and the membership as a whole. */
-final class MemberTables {
+public final class MemberTables {
 
-    private static final String PREFIX = ConfigSchema.MEMBERS + ".";
+    private static final String PREFIX = ReplicaKeys.MEMBERS + ".";
 
-    private final ConfigSchema schema;
-    private final List<Mistake> mistakes;
-    private final List<Config.MemberConfig> members = new ArrayList<>();
-    private final TreeSet<NodeId> ids = new TreeSet<>();
-    private final TreeSet<String> addresses = new TreeSet<>();
-    private final TreeSet<String> clientAddresses = new TreeSet<>();
-    private final TreeSet<String> httpAddresses = new TreeSet<>();
+    private final Reading reading;
     private final Function<String, Optional<String>> addressProblem;
+    private final BiFunction<String, String, List<String>> portProblems;
+    private final List<Entry> members = new ArrayList<>();
+    private final Set<NodeId> ids = new HashSet<>();
+    private final Set<String> addresses = new HashSet<>();
     private boolean complete = true;
+
+    /**
+     * A member without mistakes.
+     *
+     * @param table its values, by key
+     * @param origin its place
+     */
+    public record Entry(NodeId id, boolean votes, Map<String, ConfigValue> table, String origin) {
+
+        /** The value of one of its keys; empty if that is not given. */
+        public String text(String key) {
+            ConfigValue value = table.get(key);
+            return value == null ? "" : value.text().strip();
+        }
+
+        public Member member() {
+            return new Member(
+                    id, text("address"), text("client_address"), votes ? Member.Role.VOTER : Member.Role.LEARNER);
+        }
+    }
 
     /**
      * Creates a reader.
      *
-     * @param schema defines the keys that a member may have
-     * @param mistakes the list that gets the mistakes
      * @param addressProblem returns the mistake in a member's transport address, if there is one
+     * @param portProblems given the key and the value of another address of a member, returns its mistakes
      */
-    MemberTables(ConfigSchema schema, List<Mistake> mistakes, Function<String, Optional<String>> addressProblem) {
-        this.schema = schema;
-        this.mistakes = mistakes;
+    public MemberTables(
+            Reading reading,
+            Function<String, Optional<String>> addressProblem,
+            BiFunction<String, String, List<String>> portProblems) {
+        this.reading = reading;
         this.addressProblem = addressProblem;
+        this.portProblems = portProblems;
     }
 
     /** The members that have no mistakes. */
-    List<Config.MemberConfig> members() {
-        return members;
+    public List<Entry> entries() {
+        return List.copyOf(members);
+    }
+
+    /** Whether no member has a mistake. */
+    public boolean isComplete() {
+        return complete;
     }
 
     /** The initial membership; empty if a member has a mistake, or none votes. */
     Optional<Membership> membership() {
-        if (!complete || members.stream().noneMatch(Config.MemberConfig::votes)) {
+        if (!complete || members.stream().noneMatch(Entry::votes)) {
             return Optional.empty();
         }
-        return Optional.of(Membership.initial(
-                members.stream().map(Config.MemberConfig::member).toList()));
+        return Optional.of(
+                Membership.initial(members.stream().map(Entry::member).toList()));
+    }
+
+    /** Reads one of {@link ConfigSources#members}. */
+    public void read(Map<String, ConfigValue> given) {
+        int before = reading.mistakeCount();
+        Map<String, ConfigValue> table = new LinkedHashMap<>(given);
+        ConfigValue head = table.remove(ConfigSources.TABLE);
+        String origin = head == null ? "" : head.origin();
+        NodeId id = id(table.get("id"), origin);
+        checkAddress(required(table, "address", origin));
+        table.forEach(this::checkKey);
+        boolean votes = votes(table.get("role"));
+        if (reading.mistakeCount() > before || id == null) {
+            complete = false;
+        } else {
+            members.add(new Entry(id, votes, table, origin));
+        }
     }
 
     /**
-     * Reads one member.
-     *
-     * @param given the member's values by key; the empty key carries the location of its table
-     * @param listening the checks for the addresses at which nodes listen, by key
+     * Reads the members in a list of addresses. Either all have the form {@code ID=address}, or they are voters that
+     * get IDs from 1 in order.
      */
-    void read(Map<String, ConfigValue> given, Map<String, ListenCheck> listening) {
-        int before = mistakes.size();
-        Map<String, ConfigValue> table = new LinkedHashMap<>(given);
-        ConfigValue head = table.remove("");
-        String origin = head == null ? "" : head.origin();
-        table.forEach(this::checkKey);
-        NodeId id = id(table.get("id"), origin);
-        ConfigValue address = required(table, "address", origin);
-        ConfigValue clientAddress = table.get("client_address");
-        checkAddress(address);
-        checkServed("client_address", clientAddress, clientAddresses, listening);
-        Map<String, String> furtherAddresses = new LinkedHashMap<>();
-        for (KvFrontEndProvider protocol : schema.protocols) {
-            String key = ClientProtocols.addressKey(protocol.name());
-            ConfigValue served = table.get(key);
-            checkServed(key, served, clientAddresses, listening);
-            furtherAddresses.put(protocol.name(), textOf(served));
+    public void readList(String key, String role) {
+        List<String> entries = reading.list(key);
+        String origin = reading.origin(key);
+        boolean needsIds = !role.equals("voter") || entries.stream().anyMatch(entry -> entry.contains("="));
+        complete &= reading.areValid(key);
+        for (int i = 0; i < entries.size(); i++) {
+            String[] parts = (needsIds ? entries.get(i) : (i + 1) + "=" + entries.get(i)).split("=", 2);
+            if (parts.length < 2) {
+                reading.mistake(key, "'%1$s' needs its ID, as in 4=%1$s".formatted(parts[0]));
+                complete = false;
+            } else {
+                Map<String, ConfigValue> table = new LinkedHashMap<>();
+                table.put(ConfigSources.TABLE, new ConfigValue("", origin, false));
+                table.put("id", new ConfigValue(parts[0], origin, false));
+                table.put("address", new ConfigValue(parts[1], origin, false));
+                table.put("role", new ConfigValue(role, origin, false));
+                read(table);
+            }
         }
-        ConfigValue httpAddress = table.get("http_address");
-        checkServed("http_address", httpAddress, httpAddresses, listening);
-        boolean votes = votes(table.get("role"));
-        if (mistakes.size() > before || id == null || address == null) {
-            complete = false;
-            return;
-        }
-        members.add(new Config.MemberConfig(
-                id,
-                address.text().strip(),
-                textOf(clientAddress),
-                furtherAddresses,
-                textOf(httpAddress),
-                textOf(table.get("zone")),
-                votes,
-                origin));
-    }
-
-    private static String textOf(@Nullable ConfigValue value) {
-        return value == null ? "" : value.text().strip();
     }
 
     private void checkKey(String name, ConfigValue value) {
-        Set<String> known = schema.memberSettings().keySet();
+        Set<String> known = reading.schema().memberSettings().keySet();
         if (!known.contains(name)) {
-            mistake(value.origin(), name, ConfigSchema.unknown(name, known));
+            mistake(value.origin(), name, reading.schema().unknown(name, known));
+        } else if (name.endsWith("_address") && !value.text().isBlank()) {
+            portProblems.apply(name, value.text().strip()).forEach(what -> mistake(value.origin(), name, what));
         }
     }
 
@@ -138,25 +161,9 @@ final class MemberTables {
     private void checkAddress(@Nullable ConfigValue value) {
         if (value != null) {
             addressProblem.apply(value.text().strip()).ifPresent(what -> mistake(value.origin(), "address", what));
-            unique(addresses, "address", value);
-        }
-    }
-
-    private void checkServed(
-            String name, @Nullable ConfigValue value, TreeSet<String> seen, Map<String, ListenCheck> listening) {
-        if (value == null || value.text().isBlank()) {
-            return;
-        }
-        listening
-                .getOrDefault(name, ListenCheck.ANYWHERE)
-                .problem(value.text().strip())
-                .ifPresent(what -> mistake(value.origin(), name, what));
-        unique(seen, name, value);
-    }
-
-    private void unique(TreeSet<String> seen, String name, ConfigValue value) {
-        if (!seen.add(value.text().strip())) {
-            mistake(value.origin(), name, "'" + value.text() + "' occurs twice");
+            if (!addresses.add(value.text().strip())) {
+                mistake(value.origin(), "address", "'" + value.text() + "' occurs twice");
+            }
         }
     }
 
@@ -168,47 +175,29 @@ final class MemberTables {
     }
 
     private void mistake(String origin, String name, String problem) {
-        mistakes.add(new Mistake(origin, PREFIX + name, problem));
+        reading.mistake(new ConfigError(origin, PREFIX + name, problem));
     }
 
-    /**
-     * Checks the number of voters, unless one of the members could not be read.
-     *
-     * @param hasData whether a node of this config has files, which means that the cluster already exists
-     */
-    void checkVoters(String modeOrigin, BooleanSupplier hasData, List<String> warnings) {
-        if (!complete) {
+    public long voters() {
+        return members.stream().filter(Entry::votes).count();
+    }
+
+    /** Checks the number of voters, unless there is no member, or one could not be read. */
+    public void checkVoters() {
+        if (!complete || members.isEmpty()) {
             return;
         }
-        long voters = members.stream().filter(Config.MemberConfig::votes).count();
+        long voters = voters();
         if (voters == 0) {
-            checkAbsent(modeOrigin);
-        } else if (voters == 2 && (members.size() > 2 || hasData.getAsBoolean())) {
+            reading.mistake(new ConfigError(members.getFirst().origin(), ReplicaKeys.MEMBERS, "has no voter"));
+        } else if (voters == 1) {
+            reading.warn("one voter is for trying things out: nothing survives its loss");
+        } else if (voters == 2) {
             // Only a warning: a cluster temporarily has two voters while it grows, shrinks, or
             // replaces a node.
-            warnings.add("there are two voters: the loss of either stops both");
-        } else if (voters == 2) {
-            mistakes.add(new Mistake(
-                    members.get(members.size() - 1).origin(),
-                    ConfigSchema.MEMBERS,
-                    "has two voters: the loss of either stops both; take one or three"));
+            reading.warn("there are two voters: the loss of either stops both");
         } else if (voters % 2 == 0) {
-            warnings.add(voters + " voters survive the loss of no more nodes than " + (voters - 1) + " would");
-        } else if (voters == 1) {
-            warnings.add("one voter is for trying things out: nothing survives its loss");
-        }
-    }
-
-    private void checkAbsent(String modeOrigin) {
-        if (!members.isEmpty()) {
-            mistakes.add(new Mistake(members.get(0).origin(), ConfigSchema.MEMBERS, "has no voter"));
-        } else if (mistakes.isEmpty()) {
-            // Missing members are reported only if there is no other mistake.
-            mistakes.add(new Mistake(
-                    modeOrigin,
-                    ConfigSchema.MEMBERS,
-                    "is missing: a replicated node needs a [[cluster.members]] table for"
-                            + " each node, or deployment.mode = \"standalone\""));
+            reading.warn(voters + " voters survive the loss of no more nodes than " + (voters - 1) + " would");
         }
     }
 }

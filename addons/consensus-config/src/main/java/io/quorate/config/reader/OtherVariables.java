@@ -1,6 +1,5 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
-import java.util.Collection;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -8,12 +7,12 @@ import java.util.regex.Pattern;
  * Classifies environment variables that start with {@code QUORATE_} but name no setting: other programs set some of
  * them, and the rest are probably misspelled settings.
  */
-final class OtherVariables {
+public final class OtherVariables {
 
     private static final String PREFIX = "QUORATE_";
 
     /** Quorate does not read this variable, but a script may keep the value of {@code --config} in it. */
-    static final String CONFIG = "QUORATE_CONFIG";
+    public static final String CONFIG = "QUORATE_CONFIG";
 
     /** The variables of the {@code quorate} command itself, and of scripts that start it. */
     private static final Set<String> OF_THE_COMMAND = Set.of(
@@ -50,12 +49,8 @@ final class OtherVariables {
 
     private OtherVariables() {}
 
-    /**
-     * Whether a variable that is no setting is probably a misspelled one.
-     *
-     * @param settings the names of the variables that are settings
-     */
-    static boolean isMistake(String name, String value, Collection<String> settings) {
+    /** Whether a variable that is no setting is probably a misspelled one. */
+    public static boolean isMistake(String name, String value) {
         return name.startsWith(PREFIX)
                 && !OF_THE_COMMAND.contains(name)
                 && !OF_A_SERVICE.matcher(name).matches()

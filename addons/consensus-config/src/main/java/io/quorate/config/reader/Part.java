@@ -1,62 +1,42 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import io.quorate.api.Provider;
 import io.quorate.api.Providers;
-import io.quorate.api.Setting;
 import io.quorate.api.Settings;
-import io.quorate.kv.KvStoreProvider;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** The pluggable parts of a node. For each, the config selects a provider by name. */
-public enum Part {
-    ENGINE("consensus.engine", "consensus."),
-    TRANSPORT("consensus.transport", "transport."),
-    STORAGE("consensus.storage", "storage."),
-    STORE("kv.store", "kv.");
+/**
+ * A pluggable part of a node, for which the config selects a provider by name.
+ *
+ * @param kind what messages call it
+ * @param key the setting that selects its provider
+ * @param prefix what precedes a provider's name in the keys of its settings
+ */
+public record Part(String kind, String key, String prefix, Supplier<Providers<? extends Provider>> source) {
 
-    private final String key;
-    private final String prefix;
-
-    Part(String key, String prefix) {
-        this.key = key;
-        this.prefix = prefix;
-    }
-
-    /** The setting that selects this part's provider. */
-    public String key() {
-        return key;
-    }
+    public static final Part ENGINE = new Part("engine", "consensus.engine", "consensus.", Providers::engines);
+    public static final Part TRANSPORT =
+            new Part("transport", "consensus.transport", "transport.", Providers::transports);
+    public static final Part STORAGE = new Part("storage", "consensus.storage", "storage.", Providers::storages);
 
     /** The key of a setting of {@code provider} in a config. */
-    String key(Provider provider, String setting) {
+    public String key(Provider provider, String setting) {
         return prefix + provider.name() + "." + setting;
     }
 
-    /**
-     * The settings of {@code provider} as text, by their keys without the config's prefix. They are taken from the
-     * config's {@code values}, which must contain all of them.
-     */
-    Map<String, String> given(Provider provider, Map<String, String> values) {
-        Map<String, String> given = new LinkedHashMap<>();
-        for (Setting setting : provider.settings()) {
-            given.put(setting.key(), values.getOrDefault(key(provider, setting.key()), ""));
-        }
-        return given;
+    /** The settings of {@code provider} as text, by their keys without the config's prefix. */
+    public Map<String, String> given(Provider provider, Map<String, String> values) {
+        return Schema.below(key(provider, ""), provider, values);
     }
 
     /** The settings of {@code provider} from {@code values}, converted to their types. */
-    Settings settings(Provider provider, Map<String, String> values) {
+    public Settings settings(Provider provider, Map<String, String> values) {
         return Settings.of(provider, given(provider, values));
     }
 
     /** All providers of this part. */
     public Providers<? extends Provider> providers() {
-        return switch (this) {
-            case ENGINE -> Providers.engines();
-            case TRANSPORT -> Providers.transports();
-            case STORAGE -> Providers.storages();
-            case STORE -> KvStoreProvider.all();
-        };
+        return source.get();
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import io.quorate.api.internal.TypedText;
 import java.util.Map;
@@ -20,7 +20,7 @@ public record References(Map<String, String> written, Set<String> variables) {
 
     /** The key of a value in the table of a member; {@code index} counts the tables from 0. */
     public static String ofMember(int index, String name) {
-        return ConfigSchema.MEMBERS + "." + index + "." + name;
+        return ReplicaKeys.MEMBERS + "." + index + "." + name;
     }
 
     /** The value of a key as it was written; empty if it has no reference. */

@@ -1,6 +1,5 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
-import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.Provider;
 import io.quorate.api.Providers;
@@ -10,40 +9,37 @@ import io.quorate.api.Settings;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportProvider;
 import io.quorate.runtime.dual.DualTransportProvider;
-import io.quorate.runtime.dual.SecondAddresses;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The table {@code [transport_change]} of a config, and those of the transports below it. */
-public final class TransportChangeConfig {
-
-    static final String PREFIX = "transport_change.";
-    static final String STEP = PREFIX + "step";
-    static final String TO = PREFIX + "to";
-    static final String PORT_OFFSET = PREFIX + "port_offset";
+public final class TransportChangeTable {
 
     /** Follows the error about a step that does not exist. */
     static final String LAST_STEP =
             "; for step 3, set consensus.transport to the new transport, rename [transport_change.NAME] to [transport.NAME] in place of the old table, and remove [transport_change]";
 
-    private TransportChangeConfig() {}
+    private TransportChangeTable() {}
 
     /** The settings, by their keys in a config. */
-    static List<Setting> settings(Providers<? extends Provider> transports) {
+    public static List<Setting> settings(Providers<? extends Provider> transports) {
         List<Setting> all = new ArrayList<>();
         all.add(Setting.choice(
-                STEP, "The node's step in a change of the transport or of its TLS; 0 for no change.", "0", "1", "2"));
+                ReplicaKeys.CHANGE_STEP,
+                "The node's step in a change of the transport or of its TLS; 0 for no change.",
+                "0",
+                "1",
+                "2"));
         all.add(
                 Setting.text(
-                        TO,
+                        ReplicaKeys.CHANGE_TO,
                         "",
                         "The new transport, which may be the old one. Its settings go into [transport_change.NAME], which has the keys of [transport.NAME], and takes no value from there."));
         all.add(
                 Setting.number(
-                        PORT_OFFSET,
+                        ReplicaKeys.CHANGE_PORT_OFFSET,
                         TransportChange.PORT_OFFSET,
                         1,
                         TransportChange.PORT_OFFSET_MAX,
@@ -56,33 +52,27 @@ public final class TransportChangeConfig {
     }
 
     /** The prefix of the settings of a new transport. */
-    static String prefixOf(String transport) {
-        return PREFIX + transport + ".";
+    public static String prefixOf(String transport) {
+        return ReplicaKeys.CHANGE + transport + ".";
     }
 
     static int step(Map<String, String> values) {
-        return Integer.parseInt(values.getOrDefault(STEP, "0"));
+        return Integer.parseInt(values.getOrDefault(ReplicaKeys.CHANGE_STEP, "0"));
     }
 
     /** The change; empty unless the step is 1 or 2, and the new transport is known. */
-    static Optional<TransportChange> of(Map<String, String> values) {
+    public static Optional<TransportChange> of(Map<String, String> values) {
         int step = step(values);
         if (step == 0) {
             return Optional.empty();
         }
         return Providers.transports()
-                .find(values.getOrDefault(TO, ""))
+                .find(values.getOrDefault(ReplicaKeys.CHANGE_TO, ""))
                 .map(to -> new TransportChange(
-                        step, to.name(), given(to, values), Integer.parseInt(values.getOrDefault(PORT_OFFSET, ""))));
-    }
-
-    private static Map<String, String> given(Provider transport, Map<String, String> values) {
-        Map<String, String> given = new LinkedHashMap<>();
-        for (Setting setting : transport.settings()) {
-            String key = prefixOf(transport.name()) + setting.key();
-            given.put(setting.key(), values.getOrDefault(key, setting.defaultValue()));
-        }
-        return given;
+                        step,
+                        to.name(),
+                        Schema.below(prefixOf(to.name()), to, values),
+                        Integer.parseInt(values.getOrDefault(ReplicaKeys.CHANGE_PORT_OFFSET, ""))));
     }
 
     /**
@@ -93,9 +83,9 @@ public final class TransportChangeConfig {
     static List<SettingProblem> problems(Map<String, String> values, TransportProvider old, List<Member> members) {
         Optional<TransportChange> change = of(values);
         if (change.isEmpty() && step(values) > 0) {
-            String given = values.getOrDefault(TO, "");
+            String given = values.getOrDefault(ReplicaKeys.CHANGE_TO, "");
             return List.of(new SettingProblem(
-                    TO,
+                    ReplicaKeys.CHANGE_TO,
                     "must name the new transport%s; on the class path: %s"
                             .formatted(
                                     given.isEmpty() ? "" : ", not '" + given + "'",
@@ -118,35 +108,12 @@ public final class TransportChangeConfig {
                 .flatMap(member -> dual.addressProblem(member.address()).stream())
                 .findFirst()
                 .ifPresent(problem -> problems.add(new SettingProblem("to", "cannot be used: " + problem)));
-        return below(PREFIX, problems);
+        return below(ReplicaKeys.CHANGE, problems);
     }
 
     private static List<SettingProblem> below(String prefix, List<SettingProblem> problems) {
         return problems.stream()
                 .map(each -> new SettingProblem(prefix + each.key(), each.problem()))
                 .toList();
-    }
-
-    /** The provider of a node's transports, which have a second port during a change. */
-    public static TransportProvider provider(NodeConfig config) {
-        TransportProvider main = Providers.transports().named(config.transport());
-        return of(config.values())
-                .<TransportProvider>map(change -> new DualTransportProvider(main, change))
-                .orElse(main);
-    }
-
-    /** Where a node listens at its second port; empty if it has none. */
-    public static Optional<HostPort> secondPort(NodeConfig config) {
-        return of(config.values()).flatMap(change -> secondPort(config, change));
-    }
-
-    private static Optional<HostPort> secondPort(NodeConfig config, TransportChange change) {
-        String bind = change.settings().getOrDefault("bind", "");
-        return config.members().stream()
-                .filter(member -> member.id().equals(config.self()))
-                .findFirst()
-                .map(own -> new SecondAddresses(change.portOffset()).of(own.address()))
-                .flatMap(HostPort::findLenient)
-                .map(address -> bind.isEmpty() ? address : new HostPort(bind, address.port()));
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.server.config;
+package io.quorate.config.reader;
 
 import io.quorate.api.Setting;
 import io.quorate.api.internal.TypedText;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * <p>Invariant: no secret loses a character, and no path does without a warning. A path that exists as it is written
  * stays, since earlier releases took every path so.
  */
-final class TypedValues {
+public final class TypedValues {
 
     /** The keys with which the dialects of other programs name a folder. */
     private static final Pattern PATH_KEY = Pattern.compile(".*_(path|dir)");
@@ -28,7 +28,7 @@ final class TypedValues {
             Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|(?<![\\s\\p{Z}\\p{Cf}])[\\s\\p{Z}\\p{Cf}]+$");
 
     /** The values that cannot be expanded. */
-    final List<Mistake> mistakes = new ArrayList<>();
+    final List<ConfigError> mistakes = new ArrayList<>();
 
     final List<String> warnings = new ArrayList<>();
 
@@ -37,12 +37,12 @@ final class TypedValues {
 
     private final Map<List<String>, Expansion> expansions = new HashMap<>();
     private final Map<String, String> secrets = new HashMap<>();
-    private final ConfigSchema schema;
+    private final Schema schema;
     private final Map<String, String> environment;
     private final Predicate<String> exists;
 
     /** @param exists whether there is a file or folder at a path of the config */
-    TypedValues(ConfigSchema schema, Map<String, String> environment, Predicate<String> exists) {
+    TypedValues(Schema schema, Map<String, String> environment, Predicate<String> exists) {
         this.schema = schema;
         this.environment = environment;
         this.exists = exists;
@@ -65,7 +65,7 @@ final class TypedValues {
             expansions.put(place(key, origin), expansion);
             return isPath(key) ? path(key, expansion.text(), origin) : expansion.text();
         } catch (IllegalArgumentException e) {
-            mistakes.add(new Mistake(origin, key, String.valueOf(e.getMessage())));
+            mistakes.add(new ConfigError(origin, key, String.valueOf(e.getMessage())));
             return written;
         }
     }
@@ -89,13 +89,13 @@ final class TypedValues {
     }
 
     /** Expands a value of another program's dialect, and removes what was pasted with it. */
-    String ofDialect(String key, String written, String origin) {
+    public String ofDialect(String key, String written, String origin) {
         String text = expanded(key, written, origin);
         return isPath(key) || schema.settings().containsKey(key) ? text : TypedText.stripped(text);
     }
 
     /** Forgets a value that has no effect, so that its variables need not be set. */
-    void forget(String key, String origin) {
+    public void forget(String key, String origin) {
         mistakes.removeIf(
                 mistake -> mistake.key().equals(key) && mistake.origin().equals(origin));
         expansions.remove(place(key, origin));
@@ -150,7 +150,7 @@ final class TypedValues {
     }
 
     /** A value that a dialect has derived from those at {@code origins}, with their references. */
-    Optional<String> restored(String derived, List<String> origins) {
+    public Optional<String> restored(String derived, List<String> origins) {
         String restored = derived;
         for (String origin : origins) {
             Expansion expansion = expansions.get(place("", origin));

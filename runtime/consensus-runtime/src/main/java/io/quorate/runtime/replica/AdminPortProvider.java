@@ -8,8 +8,10 @@ import io.quorate.api.Providers;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * What the module {@code consensus-admin} adds: the ports that {@link ReplicaBuilder#admin} and
@@ -40,6 +42,12 @@ public interface AdminPortProvider extends Provider {
                                 + " port needs the module io.quorate:consensus-admin; add it to the class path")
                                 ::asException);
     }
+
+    /** Finds contradictions, and access that is more open than it looks. Reads no file. */
+    List<SettingProblem> problems(Plan plan);
+
+    /** Finds the files of a plan without {@link #problems(Plan)} that cannot be used. Keeps nothing open. */
+    List<SettingProblem> fileProblems(Plan plan);
 
     /**
      * Starts to listen. Until the port is given something to serve, it answers that the node is starting.

@@ -3,6 +3,8 @@ package io.quorate.server.config;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.Setting;
+import io.quorate.config.reader.ConfigSources;
+import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Samples;
@@ -91,7 +93,7 @@ public final class ConfigParsers {
                 .filter(text -> !text.toUtf8().replace("\0", "").contains("/quorate.toml")));
         Path file = Scratch.file("config", content);
         return checked(Parser.unrefused(() -> {
-            ConfigSources sources = new ConfigSources(SCHEMA, protocol, Map.of());
+            ConfigSources sources = new ServerSources(SCHEMA, protocol, Map.of());
             sources.readFile(file);
             return READER.read(file, Map.of(), confined(sources), protocol);
         }));
@@ -113,7 +115,7 @@ public final class ConfigParsers {
                                                     ? "deployment.mode = 'standalone'"
                                                     : OWN.replace("\"paxos\"", "\"raft\"")));
                             return checked(Parser.unrefused(() -> {
-                                ConfigSources sources = new ConfigSources(SCHEMA, ClientProtocols.MAIN, Map.of());
+                                ConfigSources sources = new ServerSources(SCHEMA, ClientProtocols.MAIN, Map.of());
                                 sources.readSets(sets);
                                 sets.addAll(confined(sources));
                                 return READER.read(file, Map.of(), sets);
@@ -128,7 +130,8 @@ public final class ConfigParsers {
         return SCHEMA.settings().entrySet().stream()
                 .filter(setting -> setting.getValue().type() == Setting.Type.PATH)
                 .map(Map.Entry::getKey)
-                .filter(key -> key.equals(ConfigSchema.DATA_DIR) || sources.values.containsKey(key))
+                .filter(key ->
+                        key.equals(ReplicaKeys.DATA_DIR) || sources.values().containsKey(key))
                 .map(key -> key + "=" + folder)
                 .toList();
     }
