@@ -4,6 +4,7 @@ import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.Endpoints;
+import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -34,7 +35,7 @@ record LocalCluster(ClusterFolder folder, Config config) {
      */
     static LocalCluster read(ClusterFolder folder) {
         Config config = new ConfigReader().read(folder.config(), System.getenv(), List.of());
-        ConfigFiles.refuse(config.mistakes());
+        ConfigFiles.refuse(config, folder.config());
         return new LocalCluster(folder, config);
     }
 

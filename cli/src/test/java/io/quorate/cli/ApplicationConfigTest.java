@@ -69,6 +69,7 @@ class ApplicationConfigTest {
 
         Cli check = Cli.run("config", "check", folder.resolve("quorate.toml").toString());
         assertThat(check.out().strip()).isEqualTo("the config of the application has no mistakes");
+        assertThat(Cli.run("up", "--dir", folder.toString()).err()).contains("is the config of an application");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.config.reader.ConfigError;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
@@ -32,8 +33,16 @@ public final class ConfigFiles {
             @Nullable Path file, Map<String, String> environment, List<String> sets, PrintWriter err) {
         Config config = new ConfigReader().read(file, environment, sets);
         printWarnings(config.warnings(), err);
-        refuse(config.mistakes());
+        refuse(config, file);
         return config;
+    }
+
+    /** Throws a {@link UsageException} if a server's config has mistakes, or is an application's. */
+    public static void refuse(Config config, @Nullable Path file) {
+        if (!config.mistakes().isEmpty() && file != null && ApplicationFile.isOne(file)) {
+            throw new UsageException(file + " is the config of an application, and this command reads only that of a server");
+        }
+        refuse(config.mistakes());
     }
 
     public static void printWarnings(List<String> warnings, PrintWriter to) {
