@@ -24,12 +24,12 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>consensus-config</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-config</artifactId>
+      <artifactId>cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

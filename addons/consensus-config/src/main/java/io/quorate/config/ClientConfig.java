@@ -14,7 +14,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The config of a {@link RemoteClient}, checked and ready to connect:
  *
- * <p>{@snippet : RemoteClient client = ClientConfig.load(Path.of("shop.toml")).connect(); }
+ * <pre>{@code
+ * RemoteClient client = ClientConfig.load(Path.of("shop.toml")).connect();
+ * }</pre>
  *
  * <p>The file is that of the replicas, or one with only the table {@code [client]}. This class needs the module
  * {@code consensus-client}, and none of a replica. Immutable.

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The config of one member of an application's group, checked and ready to start:
  *
- * <p>{@snippet : Replica replica = ReplicaConfig.load(Path.of("shop.toml")).replica(shop).start(); }
+ * <pre>{@code
+ * Replica replica = ReplicaConfig.load(Path.of("shop.toml")).replica(shop).start();
+ * }</pre>
  *
  * <p>All members can share one file. The key {@code node} says which of them this process is, usually through the
  * variable {@code QUORATE_NODE} or the system property {@code quorate.node}. The manual's page on the config file lists

@@ -40,7 +40,8 @@ public final class ConfigFiles {
     /** Throws a {@link UsageException} if a server's config has mistakes, or is an application's. */
     public static void refuse(Config config, @Nullable Path file) {
         if (!config.mistakes().isEmpty() && file != null && ApplicationFile.isOne(file)) {
-            throw new UsageException(file + " is the config of an application, and this command reads only that of a server");
+            throw new UsageException(
+                    file + " is the config of an application, and this command reads only that of a server");
         }
         refuse(config.mistakes());
     }

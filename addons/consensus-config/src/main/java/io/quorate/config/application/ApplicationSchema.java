@@ -120,7 +120,9 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
     }
 
     private static Optional<String> shortest(Collection<String> keys, String ending) {
-        return keys.stream().filter(key -> asVariable(key).endsWith(ending)).min(Comparator.comparing(String::length));
+        return keys.stream()
+                .filter(key -> asVariable(key).endsWith(ending))
+                .min(Comparator.comparingInt(String::length));
     }
 
     /** The mistakes of a reading. The place of a key that nobody has given is the file, in which it is missing. */
