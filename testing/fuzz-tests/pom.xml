@@ -24,6 +24,11 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-config</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>cli</artifactId>
       <scope>test</scope>
     </dependency>

@@ -10,8 +10,8 @@
  *   <li>{@link SpringProxies} finds the state machine behind a proxy, and {@code KeepAlive} keeps the JVM running.
  *   <li>The Actuator: {@link ReplicaEndpoint}, {@link ReplicaNodeEndpoint}, {@link BackupEndpoint}. An
  *       {@code AdminRequest} is one operation. {@code ReplicaHealth} and {@code LivenessReporter} report the health.
- *   <li>Properties: {@code ReplicaSetup} checks the {@code QuorateProperties}, and turns them into a builder.
- *       {@code StartFailureAnalyzer} explains a failed start.
+ *   <li>Properties: {@code PropertyValues} hands the {@code QuorateProperties} to the reader of configs, and
+ *       {@code ReplicaSetup} gets a builder from it. {@code StartFailureAnalyzer} explains a failed start.
  * </ul>
  */
 @NullMarked

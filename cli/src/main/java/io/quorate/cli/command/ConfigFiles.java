@@ -1,6 +1,8 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
+import io.quorate.cli.local.ApplicationFile;
+import io.quorate.config.reader.ConfigError;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.Mistake;
@@ -31,8 +33,17 @@ public final class ConfigFiles {
             @Nullable Path file, Map<String, String> environment, List<String> sets, PrintWriter err) {
         Config config = new ConfigReader().read(file, environment, sets);
         printWarnings(config.warnings(), err);
-        refuse(config.mistakes());
+        refuse(config, file);
         return config;
+    }
+
+    /** Throws a {@link UsageException} if a server's config has mistakes, or is an application's. */
+    public static void refuse(Config config, @Nullable Path file) {
+        if (!config.mistakes().isEmpty() && file != null && ApplicationFile.isOne(file)) {
+            throw new UsageException(
+                    file + " is the config of an application, and this command reads only that of a server");
+        }
+        refuse(config.mistakes());
     }
 
     public static void printWarnings(List<String> warnings, PrintWriter to) {
@@ -59,11 +70,7 @@ public final class ConfigFiles {
     /** Throws a {@link UsageException} that lists all mistakes, if there are any. */
     public static void refuse(List<Mistake> mistakes) {
         if (!mistakes.isEmpty()) {
-            StringBuilder message = new StringBuilder(Amount.of(mistakes.size(), "mistakes") + " in the config:");
-            for (Mistake mistake : mistakes) {
-                message.append(System.lineSeparator()).append("  ").append(mistake);
-            }
-            throw new UsageException(message.toString());
+            throw new UsageException(ConfigError.summary(mistakes));
         }
     }
 }
