@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the replicas of a {@link SimApplication} with a reference state machine, which applies the commands one at a
@@ -50,6 +51,7 @@ final class ApplicationCheck {
         }
     }
 
+    /** @param stateChecksum 0 unless the application has canonical snapshots */
     private record Expected(Bytes result, long stateChecksum) {}
 
     private final World world;
@@ -97,6 +99,9 @@ final class ApplicationCheck {
         private final Optional<SimServer.Instance> server;
         private final StateMachine machine;
 
+        /** The present state; null if no snapshot was taken since the last batch. */
+        private @Nullable Image image;
+
         private Replica(NodeId node, Optional<SimServer.Instance> server) {
             this.node = node;
             this.server = server;
@@ -111,20 +116,33 @@ final class ApplicationCheck {
             return server.map(SimServer.Instance::isKnownToAll).orElse(true);
         }
 
-        void restore(Image image) {
+        boolean isOnDisk() {
+            return application.isOnDisk();
+        }
+
+        /** The present state. Call it between batches. */
+        Image image() {
+            if (image == null) {
+                image = imageOf(machine);
+            }
+            return image;
+        }
+
+        void restore(Image restored) {
+            image = restored;
             try {
-                if (image.position() > 0) {
+                if (restored.position() > 0) {
                     machine.restore(
-                            image.position(),
-                            new ByteArrayInputStream(image.bytes().toByteArray()));
+                            restored.position(),
+                            new ByteArrayInputStream(restored.bytes().toByteArray()));
                 }
             } catch (IOException e) {
                 world.fail("node " + node + " cannot restore its application", e);
             }
         }
 
-        /** Applies a batch, and returns the state after it. */
-        Image apply(List<Decision> numbered) {
+        void apply(List<Decision> numbered) {
+            image = null;
             List<Decision> decisions =
                     numbered.stream().map(ApplicationCheck::withoutNumber).toList();
             List<Bytes> results = new ArrayList<>(machine.apply(decisions));
@@ -134,7 +152,6 @@ final class ApplicationCheck {
                     && machine.lastApplied() < decisions.getLast().position()) {
                 results.addAll(machine.apply(decisions.subList(results.size(), decisions.size())));
             }
-            Image image = imageOf(machine);
             for (int i = 0; i < decisions.size(); i++) {
                 Decision decision = decisions.get(i);
                 Expected expected = byPosition.computeIfAbsent(decision.position(), first -> expect(decision));
@@ -142,11 +159,10 @@ final class ApplicationCheck {
                 require(
                         i + 1 < decisions.size()
                                 || !application.hasCanonicalSnapshots()
-                                || expected.stateChecksum() == image.checksum(),
+                                || expected.stateChecksum() == image().checksum(),
                         "state",
                         decision);
             }
-            return image;
         }
 
         private void require(boolean equal, String what, Decision decision) {
@@ -171,7 +187,8 @@ final class ApplicationCheck {
     private Expected expect(Decision decision) {
         Bytes result = reference.apply(List.of(decision)).get(0);
         application.decided(decision.command(), result).ifPresent(world::fail);
-        return new Expected(result, imageOf(reference).checksum());
+        return new Expected(
+                result, application.hasCanonicalSnapshots() ? imageOf(reference).checksum() : 0);
     }
 
     private static Decision withoutNumber(Decision decision) {

@@ -115,7 +115,7 @@ final class DiskDamage implements RepairExtension {
         long epoch = Objects.requireNonNull(process.engineInUse()).status().epoch();
         node.stopFaults();
         process.stop();
-        node.makeDurable(process.machineState());
+        process.flushState();
         boolean isRepairable = !silentlyDamaged.contains(node.id()) && (!cluster.disksFail() || areAllDamaged);
         damaged.put(
                 node.id(),

@@ -149,7 +149,7 @@ final class LinkCheck {
             requireDecision("while the leader's disk hangs", SECOND_NANOS / 10 + 4 * load.stepNanos());
         }
         leader.node().slowDownSyncs(0);
-        leader.makeDurable(leader.machineState());
+        leader.flushState();
         leader.die(CrashMode.LOSE_ALL);
     }
 

@@ -16,6 +16,14 @@ public interface SimApplication {
     }
 
     /**
+     * Whether a snapshot copies a database. The simulator keeps a node's durable state as a snapshot, so it then makes
+     * only a few of the batches durable.
+     */
+    default boolean isOnDisk() {
+        return false;
+    }
+
+    /**
      * The next command of a client, of at most 4,000 bytes. It may never be decided.
      *
      * @param nowMillis the virtual time since the world began

@@ -23,6 +23,11 @@ final class SimMachine implements StateMachine {
     /** The most padding bytes in a snapshot. They make its transfer take several chunks. */
     private static final int PADDING_MAX = 40_000;
 
+    /**
+     * The largest share of batches after which an application {@linkplain SimApplication#isOnDisk on disk} is durable.
+     */
+    private static final double FLUSH_SHARE_ON_DISK = 0.03;
+
     private final SimProcess process;
     private final SimRandom random;
     private final double flushShare;
@@ -33,13 +38,20 @@ final class SimMachine implements StateMachine {
             SimProcess process, SimRandom random, double flushShare, ApplicationCheck.@Nullable Replica application) {
         this.process = process;
         this.random = random;
-        this.flushShare = flushShare;
+        this.flushShare =
+                application != null && application.isOnDisk() ? Math.min(flushShare, FLUSH_SHARE_ON_DISK) : flushShare;
         this.state = process.durableState();
         this.application = application;
     }
 
+    /** Its image of an application on disk may be out of date; see {@link #stateToKeep}. */
     MachineState state() {
         return state;
+    }
+
+    /** The state with a present image of the application. Call it between batches. */
+    MachineState stateToKeep() {
+        return application != null && application.isOnDisk() ? state.with(application.image()) : state;
     }
 
     @Override
@@ -59,10 +71,13 @@ final class SimMachine implements StateMachine {
             results.add(result(state.digest()));
         }
         if (application != null) {
-            state = state.with(application.apply(decisions));
+            application.apply(decisions);
+            if (!application.isOnDisk()) {
+                state = state.with(application.image());
+            }
         }
         if (random.chance(flushShare) && process.node().flushesState()) {
-            process.makeDurable(state);
+            process.makeDurable(stateToKeep());
         }
         return results;
     }
@@ -77,7 +92,7 @@ final class SimMachine implements StateMachine {
     @Override
     public StateSnapshot prepareSnapshot() {
         process.effect(Trace.What.APPLY, 0);
-        return new Snapshot(state);
+        return new Snapshot(stateToKeep());
     }
 
     @Override

@@ -69,6 +69,11 @@ final class SimProcess extends ComputerProcess {
         node.makeDurable(state);
     }
 
+    /** Makes the present state durable. Call it between batches. */
+    void flushState() {
+        node.makeDurable(machine.stateToKeep());
+    }
+
     MachineState machineState() {
         return machine.state();
     }

@@ -31,12 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubmitWorld implements SimServer, AutoCloseable {
 
-    private static final long START_MILLIS = 1_700_000_000_000L;
+    static final long START_MILLIS = 1_700_000_000_000L;
+    static final EngineLimits ENGINE_LIMITS = new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    static final SubmitLimits LIMITS = SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2));
+
     private static final long JUMP_MILLIS = TimeUnit.DAYS.toMillis(2);
     private static final long JUMP_AT_MILLIS = 2_000;
     private static final long LEAP_EVERY_MILLIS = 1_000;
-    private static final EngineLimits ENGINE_LIMITS = new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
-    private static final SubmitLimits LIMITS = SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2));
 
     private enum Clocks {
         RIGHT,
@@ -128,6 +129,11 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     @Override
     public boolean hasCanonicalSnapshots() {
         return false;
+    }
+
+    @Override
+    public boolean isOnDisk() {
+        return subject.machines() instanceof StoreFolders;
     }
 
     @Override
