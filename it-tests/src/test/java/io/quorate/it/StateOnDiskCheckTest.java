@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.store.rocksdb.KeyValues;
+import io.quorate.store.sqlite.Migrations;
+import io.quorate.store.sqlite.SqliteStore;
 import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +20,7 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@link StateMachineCheck} runs states on disk. */
 @Tag("slow")
@@ -63,6 +69,26 @@ class StateOnDiskCheckTest {
 
         assertThatThrownBy(() -> StateMachineCheck.onDisk(withClock, StateOnDiskCheckTest::letter)
                         .check())
+                .hasMessageContainingAll("the store has other data", "has read a clock");
+    }
+
+    @Test
+    void commandsMeetTheTablesOfTheMigrations(@TempDir Path files) throws IOException {
+        Files.writeString(files.resolve("V1__times.sql"), "CREATE TABLE times (at);");
+        class Migrated extends TransactionalStateMachine<String, String, Connection> {
+            Migrated(Path folder) throws IOException {
+                super(SqliteStore.open(folder.resolve("times.db"), Migrations.in(files)), Codec.STRING, Codec.STRING);
+            }
+
+            @Override
+            protected String execute(Connection db, String letter) throws SQLException {
+                db.createStatement().execute("INSERT INTO times VALUES (" + System.currentTimeMillis() + ")");
+                return letter;
+            }
+        }
+
+        assertThatThrownBy(() -> StateMachineCheck.onDisk(Migrated::new, StateOnDiskCheckTest::letter)
+                        .check(1, 1))
                 .hasMessageContainingAll("the store has other data", "has read a clock");
     }
 

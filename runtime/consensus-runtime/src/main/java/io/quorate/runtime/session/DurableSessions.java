@@ -126,7 +126,8 @@ final class DurableSessions implements StateMachine {
     }
 
     private boolean endsBefore(List<Decision> decisions, int next) {
-        return state instanceof TransactionalStateMachine<?, ?, ?> stored
+        TransactionalStateMachine<?, ?, ?> stored = StoreWrapper.storeOf(state);
+        return stored != null
                 && (stored.isStoreBatchFull()
                         || ContextCommand.Upgrade.isOne(decisions.get(next - 1).command())
                         || ContextCommand.Upgrade.isOne(decisions.get(next).command()));

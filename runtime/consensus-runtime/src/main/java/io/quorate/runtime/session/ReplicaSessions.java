@@ -289,14 +289,10 @@ public final class ReplicaSessions implements AutoCloseable {
 
     /** Adds sessions to a state machine that belongs to no replica, such as the reference of a test. */
     public static StateMachine withSessions(StateMachine state) {
-        SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
-        Deduplicator deduplicator =
-                new Deduplicator(state, rows, (session, sequence, outcome, at) -> {}, position -> {});
-        deduplicator.keys().heap().detach();
-        return wrap(state, rows, deduplicator, position -> {}, DatabaseOwner.NONE);
+        return new StandaloneState(state).withSessions();
     }
 
-    private static StateMachine wrap(
+    static StateMachine wrap(
             StateMachine state, SessionRows rows, Deduplicator deduplicator, LongConsumer marker, DatabaseOwner owner) {
         return state instanceof DurableStateMachine durable
                 ? new DurableSessions(durable, rows, deduplicator, marker, owner)

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -58,6 +59,10 @@ final class ReplicatedContext implements GroupContext {
 
     private final ApplicationCode code = ApplicationCode.ofStartingThread();
     private final StateMachine state;
+
+    /** Null unless the state machine has a store. */
+    private final @Nullable TransactionalStateMachine<?, ?, ?> store;
+
     private final StateVersion own;
     private final SessionRows rows;
     private final LongSupplier timeMillis;
@@ -84,6 +89,7 @@ final class ReplicatedContext implements GroupContext {
 
     ReplicatedContext(StateMachine state, SessionRows rows, LongSupplier timeMillis) {
         this.state = state;
+        this.store = StoreWrapper.storeOf(state);
         this.own = code.get(() -> StateVersion.of(state));
         this.rows = rows;
         this.timeMillis = timeMillis;
@@ -113,9 +119,7 @@ final class ReplicatedContext implements GroupContext {
     }
 
     TransactionalStore.Upgrades upgrades() {
-        return state instanceof TransactionalStateMachine<?, ?, ?> stored
-                ? stored.storeUpgrades()
-                : TransactionalStore.Upgrades.NONE;
+        return store == null ? TransactionalStore.Upgrades.NONE : store.storeUpgrades();
     }
 
     long firstDueMillis() {
@@ -161,6 +165,11 @@ final class ReplicatedContext implements GroupContext {
 
     SkippedSteps skipped() {
         return skipped;
+    }
+
+    /** The timers that are set, in the order in which they fire. */
+    List<Timer> timers() {
+        return timers.copy();
     }
 
     /** The timer that has begun last. */
@@ -260,16 +269,13 @@ final class ReplicatedContext implements GroupContext {
      * step like a timer.
      */
     Bytes upgrade(Bytes content, long at) {
-        Invariant.check(
-                state instanceof TransactionalStateMachine,
-                "position %d upgrades a store, but the state machine has none",
-                at);
+        Invariant.check(store != null, "position %d upgrades a store, but the state machine has none", at);
         rows.beginUpgrades(timeMillis.getAsLong());
         if (skipped.skipsTimer(at, 0)) {
             return Bytes.utf8("the group has rejected it at position " + at + "; see the logs");
         }
         lastTimer = new Step(at, 0);
-        TransactionalStateMachine<?, ?, ?> stored = (TransactionalStateMachine<?, ?, ?>) state;
+        TransactionalStateMachine<?, ?, ?> stored = Objects.requireNonNull(store);
         List<String> problems = new ArrayList<>();
         enter(at, () -> stored.applyStoreUpgrade(content).ifPresent(problems::add));
         return Bytes.utf8(String.join("", problems));

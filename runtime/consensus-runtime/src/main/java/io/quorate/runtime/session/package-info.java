@@ -28,6 +28,8 @@
  *       {@code CallerIds} and {@code SessionTickets} tie to a user. {@link ClientAddresses} tells where they can call,
  *       and {@code CallerShare} leaves room for the application.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link SnapshotTime}.
+ *   <li>Applying a log without a replica, in tests: {@link StandaloneState}. A test that watches a state on disk does
+ *       so through a {@link StoreWrapper}.
  * </ul>
  */
 @NullMarked

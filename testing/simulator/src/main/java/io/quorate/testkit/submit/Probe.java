@@ -9,6 +9,7 @@ import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.VersionedStateMachine;
+import io.quorate.runtime.session.StoreWrapper;
 import io.quorate.testkit.skew.Skew;
 import io.quorate.testkit.submit.Executions.Execution;
 import io.quorate.testkit.submit.Executions.Step;
@@ -25,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps an application's state machine, and reports each command and timer that it applies to {@link Executions}. */
-class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource {
+class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource, StoreWrapper {
     /** Small, so that slow readers lose their places. */
     private static final long FEED_BYTES = 8 << 10;
 
@@ -141,6 +142,11 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
             throw new UncheckedIOException(e);
         }
         return fields.withCanonicalHash(Arrays.hashCode(form.toByteArray()));
+    }
+
+    @Override
+    public StateMachine wrapped() {
+        return machine;
     }
 
     @Override
