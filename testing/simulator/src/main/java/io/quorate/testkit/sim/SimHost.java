@@ -215,6 +215,12 @@ public final class SimHost {
         return cluster.haveFaultsStopped();
     }
 
+    /** Ends the process within the running task, and returns what that task must throw. Its node boots again. */
+    public Error crash() {
+        process.die(CrashMode.KEEP_ALL);
+        return new SimulatedCrash();
+    }
+
     /** Shuts the process down after the running task. Its node boots again. */
     public void restart() {
         cluster.world().timeline.after(1, process::stop);

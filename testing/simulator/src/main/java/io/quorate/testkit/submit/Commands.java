@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /** Draws the commands of one world, and shows them and their results as the application's types. */
 final class Commands {
@@ -41,9 +42,14 @@ final class Commands {
     }
 
     static String showResult(StateMachine machine, Bytes result) {
+        return showDecoded(
+                result,
+                () -> machine instanceof AbstractTypedStateMachine<?, ?> typed ? typed.decodeResult(result) : result);
+    }
+
+    static String showDecoded(Bytes result, Supplier<?> decoder) {
         try {
-            return StateFields.show(
-                    machine instanceof AbstractTypedStateMachine<?, ?> typed ? typed.decodeResult(result) : result);
+            return StateFields.show(decoder.get());
         } catch (CommandFailedException e) {
             return "the exception " + e.type() + " (" + e.getMessage() + ")";
         } catch (Exception e) {

@@ -26,7 +26,7 @@ final class Executions {
     static final int PROPOSED = 0;
 
     /** A timer with a longer delay is taken to mean never. */
-    private static final Duration TIMER_MAX = Duration.ofDays(10 * 366);
+    static final Duration TIMER_MAX = Duration.ofDays(10 * 366);
 
     /**
      * A place in the order of executions.

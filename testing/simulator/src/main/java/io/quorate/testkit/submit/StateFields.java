@@ -9,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -36,6 +37,9 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
 
     private static final int SHOWN_MAX = 120;
 
+    /** Stands for bytes that are not UTF-8. */
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
     static StateFields of(Object state) {
         SortedMap<String, String> byName = new TreeMap<>();
         Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -54,10 +58,8 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
 
     /** Describes the first field in which the other state differs. */
     Optional<String> differenceTo(StateFields other) {
-        return byName.keySet().stream()
-                .filter(name -> !Objects.equals(byName.get(name), other.byName.get(name)))
-                .findFirst()
-                .map(name -> "field '" + name + "' is " + other.shown(name) + " instead of " + shown(name))
+        return fieldThatDiffersIn(other)
+                .map(name -> "field '" + name + "' is " + contrast(other.textOf(name), textOf(name)))
                 .or(() -> canonicalHash == other.canonicalHash
                         ? Optional.empty()
                         : Optional.of(
@@ -66,8 +68,35 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
                                         : "writeCanonical writes other bytes for the same fields"));
     }
 
-    private String shown(String name) {
-        return shortened(byName.getOrDefault(name, "missing"));
+    /** The name of the first field in which the other state differs. */
+    Optional<String> fieldThatDiffersIn(StateFields other) {
+        return byName.keySet().stream().filter(name -> !hasSame(name, other)).findFirst();
+    }
+
+    boolean hasSame(String name, StateFields other) {
+        return Objects.equals(byName.get(name), other.byName.get(name));
+    }
+
+    private String textOf(String name) {
+        return byName.getOrDefault(name, "missing");
+    }
+
+    /** Shows two different encodings, as text if both are that. */
+    static String contrast(Bytes actual, Bytes expected) {
+        boolean areText = (actual.toUtf8() + expected.toUtf8())
+                .chars()
+                .noneMatch(c -> Character.isISOControl(c) || c == REPLACEMENT_CHARACTER);
+        return areText
+                ? contrast("'" + actual.toUtf8() + "'", "'" + expected.toUtf8() + "'")
+                : contrast(actual.toHex(), expected.toHex());
+    }
+
+    /** Shows two texts, and of long ones the part in which they begin to differ. */
+    private static String contrast(String actual, String expected) {
+        int from = Arrays.mismatch(actual.toCharArray(), expected.toCharArray()) - SHOWN_MAX / 2;
+        return from <= 0
+                ? shortened(actual) + " instead of " + shortened(expected)
+                : "…" + shortened(actual.substring(from)) + " instead of …" + shortened(expected.substring(from));
     }
 
     /** Shows a value by its {@code toString}, or by its contents if it has none of its own. */

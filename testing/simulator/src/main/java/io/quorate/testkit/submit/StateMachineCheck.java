@@ -52,6 +52,8 @@ import java.util.function.Supplier;
  *   <li>a dependence on the default time zone, the locale, or the environment.
  * </ul>
  *
+ * <p>{@link #upgrade} checks a rolling upgrade from one class to the next.
+ *
  * @param <S> the state machine's class
  */
 public final class StateMachineCheck<S extends StateMachine> {
@@ -117,12 +119,40 @@ public final class StateMachineCheck<S extends StateMachine> {
         return drawing(machines, commands.andThen(command -> checked(command, command)));
     }
 
+    /**
+     * A check of a rolling upgrade from one class of a typed state machine to the next, and back. The classes share
+     * only bytes, so each may have its own types of commands and results.
+     *
+     * @param oldCode creates an empty state machine of the release that runs today
+     * @param newCode creates an empty state machine of the next release
+     * @param commands draws a command of the new code, using only the given generator. It draws both those that the old
+     *     code knows and those that are new
+     */
+    public static <B, C, O extends TypedStateMachine<B, ?>, N extends TypedStateMachine<C, ?>>
+            UpgradeCheck<B, O, N> upgrade(
+                    Supplier<O> oldCode, Supplier<N> newCode, Function<Random, ? extends C> commands) {
+        return new UpgradeCheck<>(Upgrade.<O, N>of(_ -> oldCode.get(), _ -> newCode.get(), false, commands));
+    }
+
+    /**
+     * As {@link #upgrade}, for a state on disk, with the migrations of its store.
+     *
+     * @param oldCode opens a state machine in a new, empty folder, which the check deletes. If the group begins with
+     *     data, it puts those there first
+     * @param newCode opens a state machine in a folder that the old code has left, as an upgraded replica does
+     */
+    public static <B, C, O extends TransactionalStateMachine<B, ?, ?>, N extends TransactionalStateMachine<C, ?, ?>>
+            UpgradeCheck<B, O, N> upgradeOnDisk(
+                    Opener<O> oldCode, Opener<N> newCode, Function<Random, ? extends C> commands) {
+        return new UpgradeCheck<>(Upgrade.of(oldCode, newCode, true, commands));
+    }
+
     private static <S extends StateMachine> StateMachineCheck<S> drawing(
             Supplier<S> machines, Function<Random, Subject.Command> commands) {
         return new StateMachineCheck<>(new Subject<>(machines, machine -> machine, commands, true));
     }
 
-    private static Subject.Command checked(Object value, Bytes command) {
+    static Subject.Command checked(Object value, Bytes command) {
         if (command.size() > COMMAND_BYTES_MAX) {
             throw new ConsensusError.TooLarge("a simulated command", command.size(), COMMAND_BYTES_MAX).asException();
         }
@@ -153,9 +183,7 @@ public final class StateMachineCheck<S extends StateMachine> {
      * @throws AssertionError at the first simulation that breaks a rule, with its seed and the rule
      */
     public void check(long firstSeed, int count) {
-        if (count < 1) {
-            throw new IllegalArgumentException("a check of " + count + " worlds proves nothing; it needs at least 1");
-        }
+        requireWorlds(count);
         List<SimulatedEngine> engines = engines();
         boolean mayHaveTimers = declaresVersion();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
@@ -174,13 +202,19 @@ public final class StateMachineCheck<S extends StateMachine> {
         }
     }
 
+    static void requireWorlds(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("a check of " + count + " worlds proves nothing; it needs at least 1");
+        }
+    }
+
     private boolean declaresVersion() {
         try (S machine = subject.machines().get()) {
             return machine instanceof VersionedStateMachine versioned && versioned.stateMachineVersion() > 0;
         }
     }
 
-    private static List<SimulatedEngine> engines() {
+    static List<SimulatedEngine> engines() {
         List<SimulatedEngine> engines =
                 Providers.ofType("simulated engine", SimulatedEngine.class).all();
         if (engines.isEmpty()) {

@@ -8,6 +8,9 @@
  *   <li>Watching the state machine: {@code Subject}, {@code Probe}, {@code Executions}.
  *   <li>Positions and the feed: {@code PositionReader}, {@code FeedReaders}, {@code PositionCheck}.
  *   <li>Checks: {@code Requests}, {@code SnapshotCheck}, {@code StateFields}.
+ *   <li>A rolling upgrade: {@link UpgradeCheck} runs an {@code UpgradeWorld}, whose {@code Rollout} restarts each
+ *       {@code UpgradeProcess} with one of the two {@code Releases} of an {@code Upgrade}. {@code UpgradeCommands}
+ *       compares their codecs, {@code SideBySide} what they make of the log, and {@code UpgradeStates} their states.
  * </ul>
  */
 @NullMarked
