@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the commands of one world, and shows them and their results as the application's types. */
 final class Commands {
@@ -47,7 +48,7 @@ final class Commands {
                 () -> machine instanceof AbstractTypedStateMachine<?, ?> typed ? typed.decodeResult(result) : result);
     }
 
-    static String showDecoded(Bytes result, Supplier<?> decoder) {
+    static String showDecoded(Bytes result, Supplier<@Nullable Object> decoder) {
         try {
             return StateFields.show(decoder.get());
         } catch (CommandFailedException e) {

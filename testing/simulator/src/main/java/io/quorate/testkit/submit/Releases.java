@@ -1,6 +1,7 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.AbstractTypedStateMachine;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.session.StandaloneState;
@@ -51,7 +52,11 @@ final class Releases implements AutoCloseable {
         /** The state machine as it runs outside of a replica. */
         StandaloneState standalone() {
             if (standalone == null) {
-                standalone = new StandaloneState(machine);
+                try {
+                    standalone = new StandaloneState(machine);
+                } catch (ConsensusException e) {
+                    throw new UpgradeFault(code + " cannot start", "Correct the versions that it declares", e);
+                }
             }
             return standalone;
         }

@@ -29,15 +29,26 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Halfway through each step, the leadership passes to a replica of the other code. In some steps, the clocks leap
- * past the timers.
+ * past the timers. The first replica that changes its code in each direction lags behind for a while, so that it needs
+ * a snapshot of the other code.
  */
 final class Rollout {
 
     private static final int COMMANDS_PER_STEP = 20;
     private static final int STEPS_PER_LEAP = 3;
 
+    /** The commands between the leader's snapshot and the end of a lag, during which that snapshot is written. */
+    private static final int SNAPSHOT_LEAD = 4;
+
+    private enum Mode {
+        PLAIN,
+        /** The node hears nothing for a step's worth of commands. */
+        LAGGING,
+        WITH_NEW_COMMANDS
+    }
+
     /** Restarts a node with this code. */
-    private record Step(NodeId node, Code code, boolean hasNewCommands) {}
+    private record Step(NodeId node, Code code, Mode mode) {}
 
     private final SideBySide log;
     private final UpgradeCommands commands;
@@ -54,6 +65,8 @@ final class Rollout {
 
     private int stepsBegun;
     private int commandGoal = COMMANDS_PER_STEP;
+    private int lagEnd;
+    private boolean isSnapshotDue;
     private boolean isTransferDue;
     private Instant timeGoal = Instant.EPOCH;
     private long leaptMillis;
@@ -89,7 +102,9 @@ final class Rollout {
                 return;
             }
             replaced = null;
-            commandGoal = log.commandCount() + COMMANDS_PER_STEP;
+            isSnapshotDue = isIn(Mode.LAGGING);
+            lagEnd = log.commandCount() + (isSnapshotDue ? COMMANDS_PER_STEP : 0);
+            commandGoal = lagEnd + COMMANDS_PER_STEP;
             isTransferDue = true;
         }
         if (isDone || !isStepComplete()) {
@@ -121,22 +136,32 @@ final class Rollout {
             // Version 1 comes into use by itself, and a migration runs, as soon as all members have it.
             boolean isFinal = versions.hasRisen() && (versions.older() == 0 || log.pendingMigrations() > 0);
             List<NodeId> tried = isFinal ? order.subList(0, order.size() - 1) : order;
-            addSteps(tried, Code.NEW, false);
-            addSteps(tried, Code.OLD, false);
+            for (Code code : List.of(Code.NEW, Code.OLD)) {
+                addSteps(tried.subList(0, 1), code, Mode.LAGGING);
+                addSteps(tried.subList(1, tried.size()), code, Mode.PLAIN);
+            }
+            addSteps(order, Code.NEW, Mode.PLAIN);
+        } else {
+            addSteps(order.subList(0, 1), Code.NEW, Mode.LAGGING);
+            addSteps(order.subList(1, order.size() - 1), Code.NEW, Mode.PLAIN);
+            // This replica stops at the snapshot, and must go on once it is upgraded.
+            steps.add(new Step(order.getLast(), Code.OLD, Mode.LAGGING));
+            steps.add(new Step(order.getLast(), Code.NEW, Mode.PLAIN));
         }
-        addSteps(order, Code.NEW, false);
-        addSteps(order, Code.NEW, true);
+        addSteps(order, Code.NEW, Mode.WITH_NEW_COMMANDS);
     }
 
-    private void addSteps(List<NodeId> nodes, Code code, boolean hasNewCommands) {
+    private void addSteps(List<NodeId> nodes, Code code, Mode mode) {
         for (NodeId node : nodes) {
-            steps.add(new Step(node, code, hasNewCommands));
+            steps.add(new Step(node, code, mode));
         }
     }
 
     private void begin(Step next) {
         step = next;
         commandGoal = log.commandCount() + COMMANDS_PER_STEP / 4;
+        lagEnd = Integer.MAX_VALUE;
+        isSnapshotDue = false;
         isTransferDue = false;
         if (++stepsBegun % STEPS_PER_LEAP == 2) {
             leapPastTimers();
@@ -164,6 +189,18 @@ final class Rollout {
         return leaptMillis;
     }
 
+    /** Whether a node is to hear nothing at present. */
+    boolean isLagging(NodeId node) {
+        return step != null && step.mode == Mode.LAGGING && step.node.equals(node) && log.commandCount() < lagEnd;
+    }
+
+    /** Whether the leader is to take a snapshot now, which drops the log that a lagging node needs. */
+    boolean takeSnapshotRequest() {
+        boolean isNow = isSnapshotDue && log.commandCount() >= lagEnd - SNAPSHOT_LEAD;
+        isSnapshotDue &= !isNow;
+        return isNow;
+    }
+
     /** The replica that the leader is to hand over to now; empty if it keeps its role. */
     Optional<NodeId> takeSuccessorOf(UpgradeProcess leader) {
         if (!isTransferDue || log.commandCount() < commandGoal - COMMANDS_PER_STEP / 2) {
@@ -180,7 +217,11 @@ final class Rollout {
 
     /** Whether clients may use the commands of the new version. */
     boolean hasNewCommands() {
-        return step != null && step.hasNewCommands;
+        return isIn(Mode.WITH_NEW_COMMANDS);
+    }
+
+    private boolean isIn(Mode mode) {
+        return step != null && step.mode == mode;
     }
 
     /** What is left to do; empty once the upgrade is complete. */

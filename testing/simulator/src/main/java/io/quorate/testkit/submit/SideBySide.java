@@ -155,12 +155,12 @@ final class SideBySide {
     }
 
     private void compareResults(Bytes command, Bytes ofOld, Opened next, Bytes ofNew) {
-        if (commands.isNew(command) && isRejection(ofNew)) {
-            // It has entered at an old replica, and the runtime rejects it for the new code.
-            if (!isRejection(ofOld)) {
-                throw commands.appliedEarly(command);
-            }
-        } else if (!areAlike(ofOld, ofNew)) {
+        // A new command gets here only through an old replica. Both must reject it, in any way.
+        boolean isEarly = commands.isNew(command);
+        if (isEarly && !isRejection(ofOld)) {
+            throw commands.appliedEarly(command);
+        }
+        if (!areAlike(ofOld, ofNew) && !(isEarly && isRejection(ofNew))) {
             String shownOld = Commands.showResult(older.machine, ofOld);
             String shownNew = Commands.showResult(next.machine, ofNew);
             throw shownOld.equals(shownNew)
@@ -238,13 +238,27 @@ final class SideBySide {
                     + (argument.value() == null ? "" : " for " + StateFields.show(argument.value()));
             Bytes ofOld = answer(older, query, argument, shown);
             Bytes ofNew = answer(next, query, argument, shown);
-            if (!areAlike(ofOld, ofNew)) {
+            if (!areAlike(ofOld, ofNew) && !areDecodedAlike(query, ofOld, ofNew)) {
                 throw new UpgradeFault(
                         "after %s, the new code answers %s with %s instead of %s"
                                 .formatted(cause, shown, showAnswer(query, ofNew), showAnswer(query, ofOld)),
                         "Callers ask old and new replicas alike, so give a changed query a new name");
             }
         }
+    }
+
+    /** An answer may have new fields, which the codec of an old caller skips. */
+    private static boolean areDecodedAlike(Upgrade.Query query, Bytes one, Bytes other) {
+        try {
+            return StateFields.of(Optional.ofNullable(decode(query, one)))
+                    .equals(StateFields.of(Optional.ofNullable(decode(query, other))));
+        } catch (RuntimeException noValue) {
+            return false;
+        }
+    }
+
+    private static @Nullable Object decode(Upgrade.Query query, Bytes answer) {
+        return EncodedResult.parse(answer).decodeAnswer(query.query().results());
     }
 
     private static Bytes answer(Opened opened, Upgrade.Query query, Upgrade.Argument argument, String shown) {
@@ -262,9 +276,7 @@ final class SideBySide {
     }
 
     private static String showAnswer(Upgrade.Query query, Bytes answer) {
-        return Commands.showDecoded(
-                answer,
-                () -> EncodedResult.parse(answer).decodeAnswer(query.query().results()));
+        return Commands.showDecoded(answer, () -> decode(query, answer));
     }
 
     private String remedyForChange() {

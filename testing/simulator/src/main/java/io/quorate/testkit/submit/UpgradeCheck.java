@@ -91,7 +91,7 @@ public final class UpgradeCheck<
      * Returns this check, in which both classes must also answer a query alike after each command, while the new
      * version is not in use.
      *
-     * @param query one that both classes declare by this name
+     * @param query as the callers of the old code have it; both classes declare its name
      * @param arguments draws an argument, using only the given generator
      */
     public <A extends @Nullable Object> UpgradeCheck<B, O, N> withQuery(

@@ -211,7 +211,7 @@ final class UpgradeCommands {
 
     private UpgradeFault raisedVersion(Bytes command) {
         return new UpgradeFault(
-                "the old code accepts %s, but the new code requires version %d for it, and so rejects it in the log of an old replica"
+                "the old code accepts %s, although the new code requires version %d for it, so old and new replicas would diverge"
                         .formatted(show(command), newer.requiredVersionOf(command)),
                 "Never raise the version that an old command requires. If the command has a field that the old code ignores, "
                         + refuseUnknown());

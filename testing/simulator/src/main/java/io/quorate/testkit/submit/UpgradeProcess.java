@@ -73,6 +73,7 @@ final class UpgradeProcess implements SimServer.Instance {
 
     @Override
     public void start(ConsensusEngine engine) {
+        host.dropMessagesIf(_ -> rollout.isLagging(id()));
         sessions.start(engine);
         rollout.onStarted(this);
         actLater(engine);
@@ -91,6 +92,9 @@ final class UpgradeProcess implements SimServer.Instance {
         checkMigrations();
         rollout.advance();
         if (engine.status().leading()) {
+            if (rollout.takeSnapshotRequest()) {
+                engine.snapshot();
+            }
             rollout.takeSuccessorOf(this).ifPresent(engine::transferLeadership);
         }
         if (pending < PENDING_MAX && (rollout.needsCommands() || random.chance(WAITING_SHARE))) {

@@ -41,31 +41,28 @@ final class UpgradeStates {
 
     /** @param cause the last thing that both have applied */
     void compareInMemory(Opened older, Opened newer, String cause) {
-        Snapshot ofNew = save(newer, cause);
         StateFields oldState = older.fields();
         StateFields newState = newer.fields();
         StateFields upgraded = load(Code.NEW, save(older, cause), cause);
-        StateFields rolledBack = versions.canOldCodeLoadNewSnapshots() ? load(Code.OLD, ofNew, cause) : oldState;
-        Optional<String> inOldTerms = oldState.differenceTo(rolledBack);
         Optional<String> field = newState.fieldThatDiffersIn(upgraded);
-
         if (field.isPresent() && newState.hasSame(field.get(), oldState)) {
             throw misread(
                     Code.NEW, Code.OLD, cause, newState.differenceTo(upgraded).orElseThrow());
         }
         if (field.isPresent()) {
-            String difference = upgraded.differenceTo(newState).orElseThrow();
-            throw inOldTerms.isPresent()
-                    ? new UpgradeFault(
-                            "after " + cause + ", the new code has another state than the old code: " + difference,
-                            versions.remedyForChange())
-                    : new UpgradeFault(
-                            "after %s, the new code has another state than it loads from the old code's snapshot: %s"
-                                    .formatted(cause, difference),
-                            versions.remedyForChange() + ", or let load restore the field from the old snapshot");
+            throw new UpgradeFault(
+                    "after %s, the new code has another state than the old code: %s"
+                            .formatted(cause, upgraded.differenceTo(newState).orElseThrow()),
+                    versions.remedyForChange()
+                            + ". If nothing has changed, let load restore the field from the old snapshot");
         }
-        if (inOldTerms.isPresent()) {
-            throw misread(Code.OLD, Code.NEW, cause, inOldTerms.get());
+
+        Snapshot ofNew = save(newer, cause);
+        if (versions.canOldCodeLoadNewSnapshots()) {
+            Optional<String> difference = oldState.differenceTo(load(Code.OLD, ofNew, cause));
+            if (difference.isPresent()) {
+                throw misread(Code.OLD, Code.NEW, cause, difference.get());
+            }
         }
         requireRestored(newState, ofNew, cause);
         compareCanonicalForms(older, newer, cause);

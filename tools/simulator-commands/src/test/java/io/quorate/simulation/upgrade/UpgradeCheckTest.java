@@ -14,8 +14,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,12 +67,23 @@ class UpgradeCheckTest {
 
     @Test
     void aCorrectUpgradePasses() {
-        assertPasses(upgradeTo(NewShop::new).withOldCommands(OldShop::draw).withQuery(OldShop.LEFT, OldShop::item), 2);
-    }
-
-    @Test
-    void replicasAreUpgradedRolledBackAndUpgradedAgainBeforeNewCommandsAreUsed() {
-        assertThat(String.join("", codeThatClientsHaveReached())).matches("o+[on]*n{15,}[on]*o{15,}[on]*n{15,}N[nN]*");
+        class Old extends OldShop {
+            Old() {
+                declareQuery(NamedQuery.of("sales", Codec.STRING, Codec.STRING), _ -> "" + sales);
+            }
+        }
+        // Its answers have other bytes, which mean the same to an old caller.
+        class New extends NewShop {
+            New() {
+                declareQuery(NamedQuery.of("sales", Codec.STRING, Codec.STRING), _ -> "+" + sales);
+            }
+        }
+        assertPasses(
+                StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw)
+                        .withOldCommands(OldShop::draw)
+                        .withQuery(OldShop.LEFT, OldShop::item)
+                        .withQuery(NamedQuery.of("sales", Codec.STRING, Codec.LONG), _ -> "all"),
+                2);
     }
 
     @Test
@@ -89,36 +101,56 @@ class UpgradeCheckTest {
         assertThatThrownBy(upgradeTo(Late::new)::check).hasMessage(first.getMessage());
     }
 
-    /** The code of the replica at which each command has entered; a capital stands for a new command. */
-    private static List<String> codeThatClientsHaveReached() {
-        List<String> reached = new ArrayList<>();
+    @Test
+    void replicasAreUpgradedRolledBackAndUpgradedAgainWhileSnapshotsCross() {
+        // The code of the replica at which each command has entered; a capital stands for a new command.
+        StringBuilder entered = new StringBuilder();
+        Set<String> installed = new HashSet<>();
         class Old extends OldShop {
             @Override
             protected int versionRequiredBy(Order order) {
-                if (isSubmitted()) {
-                    reached.add("o");
-                }
+                entered.append(isCalledBy("ReplicaSessions") ? "o" : "");
                 return 0;
+            }
+
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                if (isCalledBy("SimMachine")) {
+                    installed.add(groupContext().snapshotVersion() + " at 1");
+                }
+                super.load(in);
             }
         }
         class New extends NewShop {
             @Override
             protected int versionRequiredBy(Order order) {
                 int required = super.versionRequiredBy(order);
-                if (isSubmitted()) {
-                    reached.add(required == 2 ? "N" : "n");
+                if (isCalledBy("ReplicaSessions")) {
+                    entered.append(required == 2 ? "N" : "n");
                 }
                 return required;
             }
+
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                if (isCalledBy("SimMachine")) {
+                    installed.add(groupContext().snapshotVersion() + " at 2");
+                }
+                super.load(in);
+            }
         }
-        StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw).check(3, 1);
-        return reached;
+
+        assertPasses(StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw), 3);
+
+        assertThat(entered).matches("o+[on]*n{10,}[on]*o{10,}[on]*n{10,}N[nN]*");
+        assertThat(installed).as("the snapshots from peers").contains("1 at 2", "2 at 1");
     }
 
-    private static boolean isSubmitted() {
+    /** Looks only at the nearest callers, which tells a replica from the state machines that the check compares. */
+    private static boolean isCalledBy(String className) {
         return StackWalker.getInstance()
                 .walk(frames ->
-                        frames.limit(16).anyMatch(frame -> frame.getMethodName().equals("submit")));
+                        frames.limit(18).anyMatch(frame -> frame.getClassName().endsWith("." + className)));
     }
 
     @Test
@@ -190,6 +222,17 @@ class UpgradeCheckTest {
         }
         assertFinds(upgradeTo(NotRaised::new), "requires version 2", "Raise stateMachineVersion() to 2");
         assertFinds(upgradeTo(SameVersion::new), "cannot decode", "Raise stateMachineVersion() to 2, and");
+    }
+
+    @Test
+    void aDeclarationWithWhichNoReplicaStartsIsFound() {
+        class AheadOfItself extends NewShop {
+            @Override
+            public int oldestSnapshotReader() {
+                return 3;
+            }
+        }
+        assertFinds(upgradeTo(AheadOfItself::new), "the new code cannot start", "oldestSnapshotReader() is 3");
     }
 
     @Test
