@@ -109,13 +109,13 @@ class UpgradeCheckTest {
         class Old extends OldShop {
             @Override
             protected int versionRequiredBy(Order order) {
-                entered.append(isCalledBy("ReplicaSessions") ? "o" : "");
+                entered.append(isCalledBy("ReplicaSessions.submit") ? "o" : "");
                 return 0;
             }
 
             @Override
             protected void load(DataInputStream in) throws IOException {
-                if (isCalledBy("SimMachine")) {
+                if (isCalledBy("SimMachine.restore")) {
                     installed.add(groupContext().snapshotVersion() + " at 1");
                 }
                 super.load(in);
@@ -125,7 +125,7 @@ class UpgradeCheckTest {
             @Override
             protected int versionRequiredBy(Order order) {
                 int required = super.versionRequiredBy(order);
-                if (isCalledBy("ReplicaSessions")) {
+                if (isCalledBy("ReplicaSessions.submit")) {
                     entered.append(required == 2 ? "N" : "n");
                 }
                 return required;
@@ -133,7 +133,7 @@ class UpgradeCheckTest {
 
             @Override
             protected void load(DataInputStream in) throws IOException {
-                if (isCalledBy("SimMachine")) {
+                if (isCalledBy("SimMachine.restore")) {
                     installed.add(groupContext().snapshotVersion() + " at 2");
                 }
                 super.load(in);
@@ -146,11 +146,11 @@ class UpgradeCheckTest {
         assertThat(installed).as("the snapshots from peers").contains("1 at 2", "2 at 1");
     }
 
-    /** Looks only at the nearest callers, which tells a replica from the state machines that the check compares. */
-    private static boolean isCalledBy(String className) {
+    /** Tells a replica from the state machines that the check only compares. */
+    private static boolean isCalledBy(String method) {
         return StackWalker.getInstance()
-                .walk(frames ->
-                        frames.limit(18).anyMatch(frame -> frame.getClassName().endsWith("." + className)));
+                .walk(frames -> frames.limit(30)
+                        .anyMatch(frame -> (frame.getClassName() + "." + frame.getMethodName()).endsWith(method)));
     }
 
     @Test
