@@ -48,7 +48,7 @@ class UpgradeCheckTest {
         }
 
         @Override
-        protected int versionRequiredBy(Order order) {
+        protected int versionRequiredBy(NewShop.Order order) {
             return 0;
         }
     }
@@ -90,7 +90,7 @@ class UpgradeCheckTest {
     void aSeedAlwaysGivesTheSameRun() {
         class Late extends NewShop {
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 long result = super.execute(order);
                 return sales > 15 ? groupContext().now().toEpochMilli() : result;
             }
@@ -108,7 +108,7 @@ class UpgradeCheckTest {
         Set<String> installed = new HashSet<>();
         class Old extends OldShop {
             @Override
-            protected int versionRequiredBy(Order order) {
+            protected int versionRequiredBy(OldShop.Order order) {
                 entered.append(isCalledBy("ReplicaSessions.submit") ? "o" : "");
                 return 0;
             }
@@ -123,7 +123,7 @@ class UpgradeCheckTest {
         }
         class New extends NewShop {
             @Override
-            protected int versionRequiredBy(Order order) {
+            protected int versionRequiredBy(NewShop.Order order) {
                 int required = super.versionRequiredBy(order);
                 if (isCalledBy("ReplicaSessions.submit")) {
                     entered.append(required == 2 ? "N" : "n");
@@ -192,7 +192,7 @@ class UpgradeCheckTest {
     void aNewKindWithoutAVersionIsFound() {
         class Forgetful extends NewShop {
             @Override
-            protected int versionRequiredBy(Order order) {
+            protected int versionRequiredBy(NewShop.Order order) {
                 return order instanceof Clear ? 0 : super.versionRequiredBy(order);
             }
         }
@@ -202,7 +202,7 @@ class UpgradeCheckTest {
 
     private static final class MemoWithoutVersion extends NewShop {
         @Override
-        protected int versionRequiredBy(Order order) {
+        protected int versionRequiredBy(NewShop.Order order) {
             return order instanceof Clear ? 2 : 0;
         }
     }
@@ -254,8 +254,8 @@ class UpgradeCheckTest {
     void aRaisedVersionOfAnOldCommandIsFoundWithAndWithoutTheOldGenerator() {
         class Raised extends NewShop {
             @Override
-            protected int versionRequiredBy(Order order) {
-                return order instanceof Sell ? 2 : super.versionRequiredBy(order);
+            protected int versionRequiredBy(NewShop.Order order) {
+                return order instanceof NewShop.Sell ? 2 : super.versionRequiredBy(order);
             }
         }
         assertFinds(upgradeTo(Raised::new), "accepts the command Sell[", "Never raise");
@@ -302,7 +302,7 @@ class UpgradeCheckTest {
     void anotherResultIsFound() {
         class OneMore extends NewShop {
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 return super.execute(order) + 1;
             }
         }
@@ -314,9 +314,9 @@ class UpgradeCheckTest {
     void aCommandWithoutAVersionThatOnlyTheOldCodeRejectsIsFound() {
         class WithoutSales extends OldShop {
             @Override
-            protected Long execute(Order order) {
-                if (order instanceof Sell) {
-                    throw new SoldOut();
+            protected Long execute(OldShop.Order order) {
+                if (order instanceof OldShop.Sell) {
+                    throw new OldShop.SoldOut();
                 }
                 return super.execute(order);
             }
@@ -331,10 +331,10 @@ class UpgradeCheckTest {
     void anotherExceptionIsFound() {
         class OtherRefusal extends NewShop {
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 try {
                     return super.execute(order);
-                } catch (SoldOut e) {
+                } catch (NewShop.SoldOut e) {
                     throw new IllegalStateException("sold out", e);
                 }
             }
@@ -391,10 +391,11 @@ class UpgradeCheckTest {
     @Test
     void aNewFieldThatOldCommandsChangeIsFoundUnlessAViewLeavesItOut() {
         class Counting extends NewShop {
+            @SuppressWarnings("UnusedVariable") // The check reads it.
             int orders;
 
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 orders++;
                 return super.execute(order);
             }
@@ -413,7 +414,7 @@ class UpgradeCheckTest {
             long orders;
 
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(OldShop.Order order) {
                 return ++orders;
             }
         }
@@ -421,7 +422,7 @@ class UpgradeCheckTest {
             long orders;
 
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 return ++orders;
             }
         }
@@ -589,7 +590,7 @@ class UpgradeCheckTest {
     void commandsThatAreAllRejectedFail() {
         class NeverClears extends NewShop {
             @Override
-            protected Long execute(Order order) {
+            protected Long execute(NewShop.Order order) {
                 if (versionRequiredBy(order) == 2) {
                     throw new UnsupportedOperationException("not yet");
                 }
