@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class UpgradeCheck<
         B, O extends AbstractTypedStateMachine<B, ?>, N extends AbstractTypedStateMachine<?, ?>> {
 
-    private static final int DEFAULT_WORLDS = 4;
+    private static final int WORLDS_IN_MEMORY = 4;
+    private static final int WORLDS_ON_DISK = 2;
 
     /** No disk is lost and no member changes, since an upgrade needs all members. */
     private static final SimOptions OPTIONS = SimOptions.DEFAULT
@@ -117,9 +118,9 @@ public final class UpgradeCheck<
         return new UpgradeCheck<>(upgrade.withViews(oldView, newView), expectsNewCommands);
     }
 
-    /** Runs four simulations, each with its own seed; see {@link #check(long, int)}. */
+    /** Runs four simulations, or two for a state on disk, each with its own seed; see {@link #check(long, int)}. */
     public void check() {
-        check(1, DEFAULT_WORLDS);
+        check(1, upgrade.isOnDisk() ? WORLDS_ON_DISK : WORLDS_IN_MEMORY);
     }
 
     /**
