@@ -21,6 +21,7 @@ module io.quorate.api {
             io.quorate.store.rocksdb,
             io.quorate.store.sqlite,
             io.quorate.support,
+            io.quorate.testgroup,
             io.quorate.testkit,
             io.quorate.transport.inmemory,
             io.quorate.transport.net;

@@ -14,28 +14,34 @@ module io.quorate.runtime {
             io.quorate.admin,
             io.quorate.backup;
     exports io.quorate.runtime.caller to
-            io.quorate.admin;
+            io.quorate.admin,
+            io.quorate.testgroup;
     exports io.quorate.runtime.digest to
-            io.quorate.simulator;
+            io.quorate.simulator,
+            io.quorate.testgroup;
     exports io.quorate.runtime.group to
             io.quorate.admin,
-            io.quorate.simulator;
+            io.quorate.simulator,
+            io.quorate.testgroup;
     exports io.quorate.runtime.history to
             io.quorate.simulator;
     exports io.quorate.runtime.peer to
             io.quorate.admin,
             io.quorate.simulator;
     exports io.quorate.runtime.position to
-            io.quorate.simulator;
+            io.quorate.simulator,
+            io.quorate.testgroup;
     exports io.quorate.runtime.rejoin to
             io.quorate.simulator;
     exports io.quorate.runtime.repair to
             io.quorate.simulator;
     exports io.quorate.runtime.replica to
-            io.quorate.admin;
+            io.quorate.admin,
+            io.quorate.testgroup;
     exports io.quorate.runtime.session to
             io.quorate.admin,
-            io.quorate.simulator;
+            io.quorate.simulator,
+            io.quorate.testgroup;
     exports io.quorate.runtime.start to
             io.quorate.simulator;
 

@@ -40,6 +40,7 @@ module io.quorate.support {
             io.quorate.simulator,
             io.quorate.storage,
             io.quorate.store.sqlite,
+            io.quorate.testgroup,
             io.quorate.testkit,
             io.quorate.transport.grpc,
             io.quorate.transport.net;
@@ -59,7 +60,8 @@ module io.quorate.support {
             io.quorate.client,
             io.quorate.kv,
             io.quorate.kv.client,
-            io.quorate.runtime;
+            io.quorate.runtime,
+            io.quorate.testgroup;
     exports io.quorate.support.tls to
             io.quorate.admin,
             io.quorate.admin.protocol,

@@ -1,6 +1,7 @@
 package io.quorate.transport.inmemory;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,7 @@ public final class InMemoryNetwork {
     private static final ConcurrentHashMap<String, InMemoryNetwork> NETWORKS = new ConcurrentHashMap<>();
 
     private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> unplugged = ConcurrentHashMap.newKeySet();
 
     private record Cut(NodeId from, NodeId to) {}
 
@@ -44,9 +46,33 @@ public final class InMemoryNetwork {
         }
     }
 
-    /** Undoes every cut. */
+    /** Closes a node's connections, and refuses new ones. Unlike a cut, this shows in the links of both sides. */
+    public void unplug(NodeId node) {
+        unplugged.add(node);
+    }
+
+    /** Tells the other nodes that a node {@linkplain EnvelopeListener#onPeerDown is down}, on the calling thread. */
+    public void reportDown(NodeId node) {
+        for (InMemoryTransport transport : LISTENING.values()) {
+            if (transport.network().equals(this)) {
+                transport.onPeerDown(node);
+            }
+        }
+    }
+
+    /** Undoes every cut, and plugs all nodes in again. */
     public void heal() {
         cuts.clear();
+        unplugged.clear();
+    }
+
+    /** Forgets this network. Call it once its transports are closed. */
+    public void discard() {
+        NETWORKS.values().remove(this);
+    }
+
+    boolean connects(NodeId one, NodeId other) {
+        return !unplugged.contains(one) && !unplugged.contains(other);
     }
 
     boolean passes(NodeId from, NodeId to) {
@@ -55,7 +81,10 @@ public final class InMemoryNetwork {
 
     static void register(String address, InMemoryTransport transport) {
         if (LISTENING.putIfAbsent(address, transport) != null) {
-            throw new ConsensusError.Invalid("address '" + address + "' is in use").asException();
+            throw new ConsensusError.Invalid(
+                            "address '" + address
+                                    + "' is in use in this process; give each group its own network, with addresses such as 'shop/one' and 'bank/one'")
+                    .asException();
         }
     }
 

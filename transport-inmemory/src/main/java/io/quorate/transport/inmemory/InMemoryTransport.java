@@ -60,6 +60,16 @@ final class InMemoryTransport implements Transport {
         return context.handshake();
     }
 
+    InMemoryNetwork network() {
+        return network;
+    }
+
+    void onPeerDown(NodeId peer) {
+        if (links.containsKey(peer)) {
+            listeners.values().forEach(listening -> listening.onPeerDown(peer));
+        }
+    }
+
     @Override
     public void listen(int group, EnvelopeListener listener) {
         if (listeners.putIfAbsent(group, new Listening(listener)) != null) {

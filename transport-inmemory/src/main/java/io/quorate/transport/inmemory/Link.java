@@ -46,9 +46,10 @@ final class Link {
         return address;
     }
 
-    /** The peer's transport, or null if it is not listening or the handshakes do not match. */
+    /** The peer's transport, or null if it is not listening, a node is unplugged, or the handshakes do not match. */
     synchronized @Nullable InMemoryTransport connect(InMemoryTransport self) {
-        InMemoryTransport target = InMemoryNetwork.at(address);
+        InMemoryTransport target =
+                self.network().connects(self.handshake().node(), peer) ? InMemoryNetwork.at(address) : null;
         if (target != greeted || (!connected && problem == null)) {
             greeted = target;
             if (connected) {

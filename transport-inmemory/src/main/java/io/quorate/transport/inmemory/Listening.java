@@ -3,6 +3,7 @@ package io.quorate.transport.inmemory;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
+import io.quorate.api.NodeId;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,14 @@ final class Listening {
             } catch (RuntimeException e) {
                 LOG.warn("node {} failed to process an envelope", envelope.to(), e);
                 return false;
+            }
+        }
+    }
+
+    void onPeerDown(NodeId peer) {
+        synchronized (messages) {
+            if (!ended) {
+                listener.onPeerDown(peer);
             }
         }
     }

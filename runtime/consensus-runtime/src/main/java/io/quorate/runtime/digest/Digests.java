@@ -165,6 +165,21 @@ public final class Digests implements AutoCloseable {
                 : comparisons.request(earlier -> false));
     }
 
+    /**
+     * Compares some members of an idle group at this replica's position. Nobody is told the result, and no replica
+     * stops for it.
+     *
+     * @return completes with an empty value if one of them has given no sample of that position
+     */
+    public CompletionStage<Optional<StateComparison>> compareIdle(Set<NodeId> members) {
+        return onLoop(() -> rounds.ofIdleStates(members).thenCompose(outcome -> {
+            if (members.stream().anyMatch(member -> outcome.sampleOf(member).isEmpty())) {
+                return CompletableFuture.completedStage(Optional.empty());
+            }
+            return withTables(verdicts(outcome).comparison()).thenApply(Optional::of);
+        }));
+    }
+
     /** What has kept a member out of the running comparison may be over, so only a yes is shared. */
     private CompletionStage<StateComparison> join(long position) {
         return comparisons.request(running -> running.isEqual() && running.position() >= position);
@@ -242,9 +257,13 @@ public final class Digests implements AutoCloseable {
         StateComparison comparison = findings.withStopped(
                 verdicts(outcome).comparison(), outcome.answers().keySet());
         rounds.onCompared(comparison.position());
+        return withTables(comparison).thenCompose(named -> report(outcome, named));
+    }
+
+    private CompletionStage<StateComparison> withTables(StateComparison comparison) {
         return group.context.stateMachine() instanceof TransactionalStateMachine
-                ? new DifferingTables(group.calls).addTo(comparison).thenCompose(named -> report(outcome, named))
-                : report(outcome, comparison);
+                ? new DifferingTables(group.calls).addTo(comparison)
+                : CompletableFuture.completedStage(comparison);
     }
 
     private CompletionStage<StateComparison> report(Round.Outcome outcome, StateComparison comparison) {

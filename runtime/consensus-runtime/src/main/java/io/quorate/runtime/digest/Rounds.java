@@ -59,6 +59,12 @@ final class Rounds {
         return new Round(calls, lanes, request, PATIENCE_NANOS).ask(members);
     }
 
+    /** Collects the rejections and the states at this replica's position, which members may have passed. */
+    CompletableFuture<Outcome> ofIdleStates(Collection<NodeId> members) {
+        Request request = new Request(++lastRound, samples.position(), true, compared);
+        return new Round(calls, lanes, request, PATIENCE_NANOS).ask(members);
+    }
+
     /** The furthest position that a member's state has at present. */
     CompletableFuture<Long> furthest(Collection<NodeId> members) {
         return new Round(calls, lanes, new Request(++lastRound, 0, false, compared), PATIENCE_NANOS)

@@ -246,7 +246,7 @@ public final class ApplicationGroup implements AutoCloseable {
         return sessions;
     }
 
-    Digests digests() {
+    public Digests digests() {
         return digests;
     }
 

@@ -8,6 +8,7 @@ import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.session.ManualClock;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,6 +21,12 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
     @Override
     public ReplicaBuilder replica(NodeId self, List<Member> members, Path folder, StateMachine state) {
         return new ReplicaChoices(self, members, folder, state);
+    }
+
+    /** As {@link Replica#builder}, for a replica in a test. All replicas of its group must have the same clock. */
+    public static ReplicaBuilder replica(
+            NodeId self, List<Member> members, Path folder, StateMachine state, ManualClock clock) {
+        return new ReplicaChoices(self, members, folder, state).clock(clock);
     }
 
     @Override

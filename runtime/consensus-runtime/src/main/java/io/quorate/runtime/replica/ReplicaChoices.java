@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the choices for a replica, and starts it from a {@link ReplicaPlan}. */
@@ -63,6 +64,7 @@ final class ReplicaChoices extends ReplicaBuilder {
     private Duration digestInterval = DigestInterval.MIN;
     private final PortChoices ports = new PortChoices();
     private Optional<Map<String, String>> backups = Optional.empty();
+    private LongSupplier wallMillis = System::currentTimeMillis;
 
     ReplicaChoices(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
         this.self = self;
@@ -192,6 +194,11 @@ final class ReplicaChoices extends ReplicaBuilder {
         return this;
     }
 
+    ReplicaBuilder clock(LongSupplier millis) {
+        wallMillis = millis;
+        return this;
+    }
+
     @Override
     public Replica start() {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());
@@ -215,7 +222,8 @@ final class ReplicaChoices extends ReplicaBuilder {
                 submitLimits,
                 List.copyOf(listeners),
                 digestInterval,
-                backups);
+                backups,
+                wallMillis);
         return OpenParts.open(parts -> open(plan, parts));
     }
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /**
  * The configuration of a replica, after {@link ReplicaBuilder} has checked it.
@@ -46,7 +47,8 @@ record ReplicaPlan(
         SubmitLimits submitLimits,
         List<EngineListener> listeners,
         Duration digestInterval,
-        Optional<Map<String, String>> backups) {
+        Optional<Map<String, String>> backups,
+        LongSupplier wallMillis) {
 
     /** This plan with another engine. */
     ReplicaPlan withEngine(EngineProvider other, Settings settings) {
@@ -70,7 +72,8 @@ record ReplicaPlan(
                 submitLimits,
                 listeners,
                 digestInterval,
-                backups);
+                backups,
+                wallMillis);
     }
 
     /** The context for the engine, on the parts that were opened for it. */

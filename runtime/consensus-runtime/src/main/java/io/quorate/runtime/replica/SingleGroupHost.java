@@ -147,6 +147,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                 .addresses(plan.transport()::addressProblem)
                 .forApplication(plan.submitLimits())
                 .digestInterval(plan.digestInterval())
+                .clock(plan.wallMillis())
                 .backups(context.directory())
                 .scheduledBackups(newScheduler().map(parts::add), storage.incarnation()::toString)
                 // After a rejoin, the database may have the mark of the awaited

@@ -96,7 +96,9 @@ public final class CallerRelay {
         check(null, Bytes.EMPTY);
         long tag = CallerIds.tag(user, nonce);
         Function<Route.View, Bytes> open = view -> new SessionCommand.OpenForCaller(
-                        view.timestamp().orElseThrow(), timeout + view.possibleJumpMillis(), tag)
+                        view.timestamp().orElseThrow(),
+                        route.sessionTimeoutMillis(timeout) + view.possibleJumpMillis(),
+                        tag)
                 .encode();
         return admit(tag, true, 0, () -> attempts.send(tag, 0, 0, open)).thenApply(applied -> {
             if (applied.outcome().kind() != Outcome.Kind.OPENED) {

@@ -70,6 +70,9 @@ final class PeerClocks {
 
     private volatile OptionalLong aloneSinceNanos = OptionalLong.empty();
 
+    /** Null except in a test. */
+    private @Nullable ManualClock manual;
+
     /**
      * @param applied returns the group's time in the applied state
      * @param hasKeys whether the group has idempotency keys, whose limit needs fresh announcements
@@ -91,6 +94,21 @@ final class PeerClocks {
         this.readings = readings;
         this.announcements = announcements;
         this.time = new GroupTime(readings, applied);
+    }
+
+    /** Takes the group's time from this clock, in place of the estimate. Call it before the replica starts. */
+    void follow(ManualClock clock) {
+        manual = clock;
+    }
+
+    /** Whether a {@link ManualClock} has moved since it gave this timestamp. */
+    boolean hasSteppedSince(long timestamp) {
+        return manual != null && manual.getAsLong() != timestamp;
+    }
+
+    /** The timeout for a new session. */
+    long sessionTimeoutMillis(long wantedMillis) {
+        return manual == null ? wantedMillis : ManualClock.SESSION_TIMEOUT_MILLIS;
     }
 
     /**
@@ -180,6 +198,9 @@ final class PeerClocks {
      * only member, or {@linkplain #leadsAlone leads alone}.
      */
     OptionalLong timestamp(EngineStatus status, long nowNanos) {
+        if (manual != null) {
+            return OptionalLong.of(manual.getAsLong());
+        }
         if (readings.knowsOthers() || isOnlyMember(status.membership())) {
             return OptionalLong.of(time.getAsLong());
         }
@@ -233,7 +254,7 @@ final class PeerClocks {
      * set right. Timestamps follow the earlier of two clocks that disagree, but the later one may be right.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
-        return isOnlyMember(members) ? 0 : Math.max(0, readings.upperMedianMillis() - timestamp);
+        return manual != null || isOnlyMember(members) ? 0 : Math.max(0, readings.upperMedianMillis() - timestamp);
     }
 
     /**

@@ -174,6 +174,9 @@ public final class ReplicaSessions implements AutoCloseable {
                 lacksRows,
                 firstBlank::isSet,
                 deduplicator.keys().heap()::isUsed);
+        if (wallMillis instanceof ManualClock manual) {
+            clocks.follow(manual);
+        }
         clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
         listenToCallers();
         StateMachine withSessions = code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
@@ -628,6 +631,28 @@ public final class ReplicaSessions implements AutoCloseable {
      */
     public CompletionStage<ProposalResult> proposeBlank() {
         return running().proposer.proposeBlank();
+    }
+
+    /**
+     * When the first timer is due, as far as this replica has applied the log; {@link Long#MAX_VALUE} if there is none.
+     * Internal.
+     *
+     * @hidden
+     */
+    public long firstTimerMillis() {
+        return deduplicator.context().firstDueMillis();
+    }
+
+    /**
+     * Fires timers that are due by a {@link ManualClock}, at the leader of a group that has a timer. Internal.
+     *
+     * @hidden
+     */
+    public CompletionStage<ProposalResult> fireTimers(ManualClock clock) {
+        long now = clock.getAsLong();
+        return running()
+                .engine
+                .propose(new ContextCommand.Fire(new ContextCommand.Stamp(now, now), TimerWatch.FIRED_MAX).encode());
     }
 
     /** Refuses new commands, and completes when the submitted ones have completed. */

@@ -66,7 +66,10 @@ final class Route {
 
     View view(long nowNanos) {
         View known = view;
-        if (known != null && known.timestamp.isPresent() && nowNanos - known.atNanos < VIEW_NANOS) {
+        if (known != null
+                && known.timestamp.isPresent()
+                && nowNanos - known.atNanos < VIEW_NANOS
+                && !clocks.hasSteppedSince(known.timestamp.getAsLong())) {
             return known;
         }
         EngineStatus status = engine instanceof HostedEngine hosted ? hosted.lastStatus() : engine.status();
@@ -84,6 +87,11 @@ final class Route {
     /** The limit of idempotency keys for a command that is sent now. */
     int keysMax() {
         return keysMax.getAsInt();
+    }
+
+    /** As {@link PeerClocks#sessionTimeoutMillis}. */
+    long sessionTimeoutMillis(long wantedMillis) {
+        return clocks.sessionTimeoutMillis(wantedMillis);
     }
 
     boolean isLocal(NodeId leader) {

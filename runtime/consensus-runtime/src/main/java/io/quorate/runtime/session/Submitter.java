@@ -109,7 +109,8 @@ final class Submitter {
         this.window = window;
         this.detector = new OverloadDetector(timeout, lanes::nanoTime);
         this.timeout = timeout;
-        this.sessionTimeoutMillis = Math.max(SESSION_TIMEOUT_MILLIS_MIN, 8 * timeout.toMillis());
+        this.sessionTimeoutMillis =
+                route.sessionTimeoutMillis(Math.max(SESSION_TIMEOUT_MILLIS_MIN, 8 * timeout.toMillis()));
         this.openRequest = boot;
     }
 

@@ -16,7 +16,7 @@
  *       a {@link RejectedCommand}, {@code SkippedSteps} keeps it from the state machine.
  *   <li>Time and timers: {@code ReplicatedContext} is what a state machine sees. {@code PeerClocks} estimates the
  *       group's time, {@code Stamper} adds it to commands, and {@code TimerWatch} fires the timers of the
- *       {@code TimerTable}.
+ *       {@code TimerTable}. In a test, a {@link ManualClock} replaces the estimate.
  *   <li>Versions: {@code Versioning} and {@code VersionExchange} keep the {@code VersionTable} true, and
  *       {@code VersionCheck} refuses a command until all members have its version. {@code CodecCheck} has the
  *       {@code OtherVersions} decode it first, by {@code CodecCalls}. {@code StoreUpgrades} proposes the migrations of
