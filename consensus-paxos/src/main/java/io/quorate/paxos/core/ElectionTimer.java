@@ -153,6 +153,13 @@ final class ElectionTimer {
         }
     }
 
+    /**
+     * The candidate that has this node's promise has become the leader, and is down, so nothing is left to wait for.
+     */
+    void onLeaderDown() {
+        candidateExpiresAt = clock.now();
+    }
+
     /** @param isPreparing whether this node is a candidate itself */
     void onProbe(NodeId from, Probe probe, boolean isPreparing, Effects<PaxosMessage> effects) {
         long promised = node.acceptor().promised();

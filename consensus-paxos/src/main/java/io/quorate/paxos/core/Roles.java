@@ -260,6 +260,7 @@ final class Roles {
 
     void onLeaderDown(Effects<PaxosMessage> effects) {
         if (proposer == null) {
+            timer.onLeaderDown();
             stepDown("has no connection to its leader", effects);
         }
     }
