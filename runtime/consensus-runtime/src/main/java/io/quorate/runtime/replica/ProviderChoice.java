@@ -5,6 +5,8 @@ import io.quorate.api.Provider;
 import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.TransportProvider;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,13 @@ record ProviderChoice(@Nullable String name, Map<String, String> settings) {
     private static <P extends Provider> P only(String kind, Providers<P> providers) {
         if (providers.all().size() == 1) {
             return providers.all().get(0);
+        }
+        // A test's class path may add the in-memory transport to the application's own.
+        List<P> usual = providers.all().stream()
+                .filter(each -> !(each instanceof TransportProvider transport) || transport.crossesProcesses())
+                .toList();
+        if (usual.size() == 1) {
+            return usual.getFirst();
         }
         throw new ConsensusError.Invalid(
                         providers.all().isEmpty()

@@ -80,7 +80,7 @@ class ReplicaChoicesTest {
     }
 
     /** A transport's provider. */
-    public static final class Transports implements TransportProvider {
+    public static class Transports implements TransportProvider {
         @Override
         public String name() {
             return "wire";
@@ -104,6 +104,24 @@ class ReplicaChoicesTest {
         @Override
         public Transport create(TransportContext context) {
             throw new AssertionError("the transport is created");
+        }
+    }
+
+    /** The provider of a transport within one process. */
+    public static final class LocalTransports extends Transports {
+        @Override
+        public String name() {
+            return "local";
+        }
+
+        @Override
+        public boolean crossesProcesses() {
+            return false;
+        }
+
+        @Override
+        public Optional<String> addressProblem(String address) {
+            return Optional.of("the local transport was chosen");
         }
     }
 
@@ -156,14 +174,24 @@ class ReplicaChoicesTest {
         assertThatThrownBy(replica().engine("noted", Map.of("rounds", "many"))::start)
                 .hasMessageContaining("'rounds'");
         List<Member> without = Member.voters("a:1", "b");
-        assertThatThrownBy(Replica.builder(ONE, without, folder, null)::start)
+        assertThatThrownBy(Replica.builder(ONE, without, folder, Election.emptyStateMachine())::start)
                 .hasMessageContaining("the address of node 2: 'b'");
-        assertThatThrownBy(Replica.builder(NodeId.of(4), MEMBERS, folder, null)::start)
+        assertThatThrownBy(Replica.builder(NodeId.of(4), MEMBERS, folder, Election.emptyStateMachine())::start)
                 .hasMessageContaining("node 4 is not among the members");
         provide(Engines.class, OtherEngines.class);
         assertThatThrownBy(replica()::start)
                 .hasMessageContaining("choose one of the engines")
                 .hasMessageContaining("noted, other");
         assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void aTransportForTestsLeavesTheApplicationsOwnAsTheDefault() throws IOException {
+        Files.write(
+                folder.resolve("META-INF/services").resolve(TransportProvider.class.getName()),
+                List.of(LocalTransports.class.getName(), Transports.class.getName()));
+
+        assertThatThrownBy(Replica.builder(ONE, Member.voters("a:1", "b"), folder, Election.emptyStateMachine())::start)
+                .hasMessageContaining("the address of node 2: 'b'");
     }
 }
