@@ -46,6 +46,7 @@ final class Node<C, R, S extends AbstractTypedStateMachine<C, R>> implements Aut
     private final List<ConsensusError> failures = new ArrayList<>();
 
     private boolean isFailureAwaited;
+    private long decidedAtStop;
 
     /** Null while the node is stopped. */
     private volatile @Nullable Boot<C, R, S> boot;
@@ -135,9 +136,15 @@ final class Node<C, R, S extends AbstractTypedStateMachine<C, R>> implements Aut
         }
         unawaitedFailure().ifPresent(failures::add);
         isFailureAwaited = false;
+        decidedAtStop = Math.max(decidedAtStop, ending.status().decided());
         boot = null;
         // A replica whose engine is closed neither hands over nor waits for its commands.
         OpenParts.closeAll(ending.replica().engine(), ending.replica(), closerOf(ending.state()));
+    }
+
+    /** How far its log was known to be committed when it last stopped. A new boot learns that only from a leader. */
+    long decidedAtStop() {
+        return decidedAtStop;
     }
 
     /** Why the present boot has stopped by itself. */

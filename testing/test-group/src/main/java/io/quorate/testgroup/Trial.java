@@ -16,6 +16,8 @@ import io.quorate.support.OpenParts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,10 +181,18 @@ final class Trial<C, R, S extends AbstractTypedStateMachine<C, R>> implements Au
 
     synchronized void restart(NodeId id) {
         stop(id);
-        boolean hasLeader = nodes.hasMajority();
-        Boot<C, R, S> boot = nodes.start(nodes.get(id));
-        if (!hasLeader) {
-            boot.replica().engine().campaign();
+        boolean isLeaderKnown = nodes.reachable().stream()
+                .anyMatch(boot -> boot.status().leader().isPresent());
+        nodes.start(nodes.get(id));
+        if (!isLeaderKnown && nodes.hasMajority()) {
+            // Nobody misses a leader, so an election would wait for its timeout.
+            Collections.max(
+                            nodes.reachable(),
+                            Comparator.comparingLong(
+                                    boot -> nodes.get(boot.id()).decidedAtStop()))
+                    .replica()
+                    .engine()
+                    .campaign();
         }
         onChange();
         awaitVersions();

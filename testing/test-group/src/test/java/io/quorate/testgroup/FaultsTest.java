@@ -90,15 +90,23 @@ class FaultsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
-    void onlyAFaultOfTheLeaderChangesIt(String engine) {
-        // With these timeouts, no election could happen by itself.
+    /** With these timeouts, no election happens by itself before the group's patience is over. */
+    private static TestGroup<String, Long, Journal> withoutTimeouts(String engine) {
         Map<String, String> timeouts = engine.equals("raft")
                 ? Map.of("election_timeout_min", "60s", "election_timeout_max", "61s", "disk_stall_timeout", "100s")
                 : Map.of("election_timeout", "60s");
-        try (var group = Journal.group().engine(engine, timeouts)) {
-            NodeId first = group.leader();
+        return Journal.group().engine(engine, timeouts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void onlyAFaultOfTheLeaderChangesIt(String engine) {
+        try (var group = withoutTimeouts(engine)) {
+            NodeId deposed = group.leader();
+            group.isolate(deposed);
+            NodeId leader = group.leader();
+            group.heal();
+            assertThat(group.followers()).hasSize(2).contains(deposed);
             NodeId follower = group.followers().getFirst();
             join(group.client().submit("a"));
 
@@ -108,13 +116,7 @@ class FaultsTest {
             group.heal();
             assertThat(group.read(follower, Journal::copy)).containsExactly("a", "b");
             group.restart(follower);
-            assertThat(group.leader()).isEqualTo(first);
-
-            group.isolate(first);
-            NodeId second = group.leader();
-            group.heal();
-            assertThat(group.leader()).isEqualTo(second).isNotEqualTo(first);
-            assertThat(group.followers()).hasSize(2).contains(first);
+            assertThat(group.leader()).isEqualTo(leader);
         }
     }
 
