@@ -65,7 +65,7 @@ final class Calls<C, R> implements AutoCloseable {
     private static final Set<Code> RECORDED = Set.of(Code.KEY_REUSED, Code.TOO_MANY_KEYS);
 
     /** Starts one attempt of a call. */
-    interface Attempt<C, R, T> {
+    interface Attempt<C, R, T extends @Nullable Object> {
         CompletionStage<T> startAt(Boot<C, R, ?> boot);
     }
 

@@ -25,18 +25,24 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A group of real replicas in memory, for the tests of an application.
  *
- * <p>{@snippet : @RegisterExtension final TestGroup<Request, Boolean, Seats> group = TestGroup.of(Seats::new); @Test
- * void aHoldExpiresAfterAFailover() { group.client().submit(new Request(HOLD, "A1", 900)).toCompletableFuture().join();
- * group.stop(group.leader()); group.advance(Duration.ofMinutes(15)); assertTrue(group.read(seats ->
- * seats.isFree("A1"))); } }
+ * <pre>{@code
+ * try (var group = TestGroup.of(Seats::new)) {
+ *     group.client().submit(new Request(HOLD, "A1", 900)).toCompletableFuture().join();
+ *     group.stop(group.leader());
+ *     group.advance(Duration.ofMinutes(15));
+ *     boolean isFree = group.read(seats -> seats.isFree("A1"));
+ *     assertTrue(isFree);
+ * }
+ * }</pre>
  *
- * <p>As an extension of JUnit Jupiter, the group starts before each test and closes after it; in a static field, it
- * does so once for the class. Otherwise it starts at its first use, and the test must {@link #close} it. Groups share
- * nothing, so their tests can run in parallel.
+ * <p>In a field with {@link RegisterExtension}, the group starts before each test and closes after it; in a static
+ * field, it does so once for the class. Otherwise it starts at its first use, and the test must {@link #close} it.
+ * Groups share nothing, so their tests can run in parallel.
  *
  * <p>The group's time stands still between the calls of {@link #advance}.
  *

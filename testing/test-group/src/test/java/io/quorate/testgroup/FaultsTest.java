@@ -93,8 +93,16 @@ class FaultsTest {
     /** With these timeouts, no election happens by itself before the group's patience is over. */
     private static TestGroup<String, Long, Journal> withoutTimeouts(String engine) {
         Map<String, String> timeouts = engine.equals("raft")
-                ? Map.of("election_timeout_min", "60s", "election_timeout_max", "61s", "disk_stall_timeout", "100s")
-                : Map.of("election_timeout", "60s");
+                ? Map.of(
+                        "heartbeat_interval",
+                        "50ms",
+                        "election_timeout_min",
+                        "40s",
+                        "election_timeout_max",
+                        "41s",
+                        "disk_stall_timeout",
+                        "100s")
+                : Map.of("heartbeat_interval", "50ms", "election_timeout", "40s");
         return Journal.group().engine(engine, timeouts);
     }
 

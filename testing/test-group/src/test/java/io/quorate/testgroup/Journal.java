@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 
 /**
  * Notes each command and timer as a line, and answers with the number of lines. "once NAME SECONDS" and "every NAME
- * SECONDS" set timers, "reject" throws, and "new" requires version 2.
+ * SECONDS" set timers, "many COUNT" sets timers of a minute, "reject" throws, and "new" requires version 2.
  */
 class Journal extends TypedStateMachine<String, Long> implements FeedSource {
 
@@ -60,6 +60,10 @@ class Journal extends TypedStateMachine<String, Long> implements FeedSource {
         }
         if (command.startsWith("once ") || command.startsWith("every ")) {
             setTimer(command);
+        } else if (command.startsWith("many ")) {
+            for (int left = Integer.parseInt(command.substring("many ".length())); left > 0; left--) {
+                setTimer("once t" + left + " 60");
+            }
         } else {
             lines.add(command);
         }

@@ -69,9 +69,7 @@ class TimeTest {
 
     @Test
     void moreTimersThanOneEntryHoldsFireTogether() {
-        for (int i = 0; i < 300; i++) {
-            join(client.submit("once t" + i + " 60"));
-        }
+        join(client.submit("many 300"));
 
         group.advance(Duration.ofHours(1));
 
@@ -88,6 +86,16 @@ class TimeTest {
             assertThat(join(client.submit("key", "remote"))).isEqualTo(2L * day + 1);
             assertThat(join(direct.submit("key", "local"))).isEqualTo(2L * day + 2);
             group.advance(Duration.ofDays(1));
+        }
+    }
+
+    @Test
+    void keysExpireAlsoWhereTheLeaderStampsNoCommand() {
+        try (var unversioned = Journal.groupOf(() -> new Journal(0)).size(1)) {
+            for (long count = 1; count <= 10; count++) {
+                assertThat(join(unversioned.client().submit("key", "a"))).isEqualTo(count);
+                unversioned.advance(Duration.ofHours(2));
+            }
         }
     }
 
