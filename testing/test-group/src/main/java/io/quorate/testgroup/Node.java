@@ -11,7 +11,6 @@ import io.quorate.api.Providers;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.Settings;
-import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.runtime.caller.CallerService;
@@ -103,7 +102,7 @@ final class Node<C, R, S extends AbstractTypedStateMachine<C, R>> implements Aut
     /** Starts a replica. The node owns the state machine, and closes it also if the start fails. */
     Boot<C, R, S> start(S state) {
         Boot<C, R, S> started = OpenParts.open(parts -> {
-            parts.add(closerOf(state));
+            parts.add(state);
             ReplicaBuilder builder = HostedReplicaRuntime.replica(id, members, logFolder(), state, clock);
             plan.applyTo(builder);
             Replica replica =
@@ -125,10 +124,6 @@ final class Node<C, R, S extends AbstractTypedStateMachine<C, R>> implements Aut
         return folder.resolve("log");
     }
 
-    private static AutoCloseable closerOf(StateMachine state) {
-        return state instanceof AutoCloseable closeable ? closeable : () -> {};
-    }
-
     void stop() {
         Boot<C, R, S> ending = boot;
         if (ending == null) {
@@ -139,7 +134,7 @@ final class Node<C, R, S extends AbstractTypedStateMachine<C, R>> implements Aut
         decidedAtStop = Math.max(decidedAtStop, ending.status().decided());
         boot = null;
         // A replica whose engine is closed neither hands over nor waits for its commands.
-        OpenParts.closeAll(ending.replica().engine(), ending.replica(), closerOf(ending.state()));
+        OpenParts.closeAll(ending.replica().engine(), ending.replica(), ending.state());
     }
 
     /** How far its log was known to be committed when it last stopped. A new boot learns that only from a leader. */

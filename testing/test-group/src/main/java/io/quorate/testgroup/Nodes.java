@@ -4,6 +4,7 @@ import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.session.ManualClock;
@@ -93,7 +94,7 @@ final class Nodes<C, R, S extends AbstractTypedStateMachine<C, R>> {
 
     /** The latest state machine of the highest version, whose codecs know all commands and results. */
     S newestState() {
-        return Collections.max(states.reversed(), Comparator.comparingInt(S::stateMachineVersion));
+        return Collections.max(states.reversed(), Comparator.comparingInt(VersionedStateMachine::stateMachineVersion));
     }
 
     void isolate(Node<C, R, S> node) {

@@ -93,17 +93,15 @@ public final class TestGroup<C, R, S extends AbstractTypedStateMachine<C, R>>
     /**
      * A group of three replicas with a state in memory, on the only engine of the class path.
      *
-     * @param states creates a new, empty state machine for each start of a replica
+     * @param states creates a new, empty state machine for each start of a replica. The group closes it after that
+     *     replica
      */
     public static <C, R, S extends AbstractTypedStateMachine<C, R>> TestGroup<C, R, S> of(
             Callable<? extends S> states) {
         return new TestGroup<>(_ -> states.call());
     }
 
-    /**
-     * As {@link #of}, for a state on disk. The group closes each state machine after its replica, and deletes the
-     * folders at its end.
-     */
+    /** As {@link #of}, for a state on disk. The group deletes the folders at its end. */
     public static <C, R, S extends AbstractTypedStateMachine<C, R>> TestGroup<C, R, S> onDisk(
             Factory<? extends S> states) {
         return new TestGroup<>(states);
