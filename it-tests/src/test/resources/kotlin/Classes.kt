@@ -44,9 +44,13 @@ data class Forgetful(val kept: Int) {
     var lost = 0
 }
 
-data class State(val queue: MutableMap<String, Int>)
+data class State(val queue: LinkedHashMap<String, Int>)
 
 fun main() {
+    // The object comes first, so that its initializer makes the codec.
+    val ping = Order.Ping
+    check(Order.CODEC.decode(Order.CODEC.encode(ping)) === ping)
+
     val place = Order.Place(Id(7), "s", 1 to Speed.SLOW)
     val versions = mapOf(
         place to 0,
@@ -71,7 +75,7 @@ fun main() {
 
     val snapshots = SnapshotCodec.of(State::class.java)
     val saved = ByteArrayOutputStream()
-    snapshots.save(State(mutableMapOf("z" to 1, "a" to 2)), DataOutputStream(saved))
+    snapshots.save(State(linkedMapOf("z" to 1, "a" to 2)), DataOutputStream(saved))
     val loaded = snapshots.load(DataInputStream(saved.toByteArray().inputStream()))
     loaded.queue["m"] = 3
     check(loaded.queue.keys.toList() == listOf("z", "a", "m"))

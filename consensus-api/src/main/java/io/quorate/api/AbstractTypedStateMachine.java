@@ -215,10 +215,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
 
     /** The result of a command that has returned. */
     final Bytes encodeResult(Decision decision, @Nullable R result) {
-        GroupContext attached = context;
-        int versionInUse = attached == null ? Integer.MAX_VALUE : attached.versionInUse();
         try {
-            return EncodedResult.ofCommand(result, results, versionInUse).stored();
+            return EncodedResult.ofCommand(result, results).stored();
         } catch (Error e) {
             throw blame(decision, e);
         }

@@ -43,11 +43,6 @@ public interface Codec<T extends @Nullable Object> {
         return 0;
     }
 
-    /** Encodes a command's result without the fields of later versions, so that all replicas store the same bytes. */
-    default Bytes encodeResult(T result, int versionInUse) {
-        return encode(result);
-    }
-
     /** Decodes a result or a query's answer. Unlike a command, it may have newer fields, which a caller can skip. */
     default T decodeResult(Bytes bytes) {
         return decode(bytes);

@@ -16,7 +16,7 @@ final class DeclaredQueries {
             A argument = query.arguments().decode(encoded);
             return () -> {
                 try {
-                    return EncodedResult.of(handler.apply(argument), query.results()::encode);
+                    return EncodedResult.of(handler.apply(argument), query.results());
                 } catch (Throwable e) {
                     if (e instanceof ConsensusException stop && stop.error() instanceof ConsensusError.StorageFailed) {
                         throw stop;

@@ -1,7 +1,6 @@
 package io.quorate.api;
 
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,9 +61,9 @@ public record EncodedResult(Kind kind, Bytes body, @Nullable Throwable cause) {
     }
 
     /** Encodes a result. Only an {@link Error} of the codec is thrown. */
-    static <R> EncodedResult of(@Nullable R result, Function<R, Bytes> encoder) {
+    static <R> EncodedResult of(@Nullable R result, Codec<R> codec) {
         try {
-            return result == null ? NULL : value(Objects.requireNonNull(encoder.apply(result)));
+            return result == null ? NULL : value(Objects.requireNonNull(codec.encode(result)));
         } catch (Throwable e) {
             ThrownExceptions.rethrowIfError(e);
             return lost(e.toString());
@@ -72,8 +71,8 @@ public record EncodedResult(Kind kind, Bytes body, @Nullable Throwable cause) {
     }
 
     /** As {@link #of}, for a command, whose result is lost if it is too large to be kept. */
-    static <R> EncodedResult ofCommand(@Nullable R result, Codec<R> codec, int versionInUse) {
-        EncodedResult encoded = of(result, value -> codec.encodeResult(value, versionInUse));
+    static <R> EncodedResult ofCommand(@Nullable R result, Codec<R> codec) {
+        EncodedResult encoded = of(result, codec);
         int bytes = encoded.body.size();
         return bytes <= COMMAND_VALUE_BYTES_MAX
                 ? encoded

@@ -7,8 +7,12 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,21 +35,28 @@ record Component(
 
     private static final Set<Class<?>> WITH_SHORTCUTS = Set.of(int.class, long.class, double.class, String.class);
 
+    /** What {@code Set.copyOf} makes of one element. That has an order, but the first test should already fail. */
+    private static final Class<?> SET_OF_ONE = Set.of(0).getClass();
+
     /** From a {@link FieldReader} to the component's class. */
     MethodHandle reader() {
-        Class<?> raw = getter.type().returnType();
-        Class<?> read = WITH_SHORTCUTS.contains(raw) ? raw : Object.class;
-        return method("read", read, methodType(read, FieldReader.class)).asType(methodType(raw, FieldReader.class));
+        Class<?> read = passedAs();
+        return method("read", read, methodType(read, FieldReader.class))
+                .asType(methodType(getter.type().returnType(), FieldReader.class));
     }
 
     /** Takes a {@link FieldWriter} and the record. */
     MethodHandle writer() {
-        Class<?> raw = getter.type().returnType();
-        Class<?> written = since == 0 && WITH_SHORTCUTS.contains(raw) ? raw : Object.class;
+        Class<?> written = passedAs();
         return MethodHandles.filterArguments(
                 method("write", written, methodType(void.class, FieldWriter.class, written)),
                 1,
                 getter.asType(methodType(written, Object.class)));
+    }
+
+    private Class<?> passedAs() {
+        Class<?> raw = getter.type().returnType();
+        return since == 0 && WITH_SHORTCUTS.contains(raw) ? raw : Object.class;
     }
 
     private MethodHandle method(String verb, Class<?> value, MethodType signature) {
@@ -60,7 +71,7 @@ record Component(
 
     void writeObject(FieldWriter out, @Nullable Object value) throws IOException {
         try {
-            if (value != null && since <= out.version && !isLeftOut(value)) {
+            if (value != null && !isLeftOut(value)) {
                 type.write(out, number, value);
             }
         } catch (RuntimeException e) {
@@ -95,7 +106,12 @@ record Component(
             return absent();
         }
         try {
-            return type.read(in);
+            Object value = type.read(in);
+            // The command would require no version, although older code refuses its field.
+            if (!in.skipsNewer && isLeftOut(value)) {
+                throw new CodecException("it is unset, so its field " + number + " must be left out");
+            }
+            return value;
         } catch (RuntimeException e) {
             throw CodecException.at(place, e);
         }
@@ -143,6 +159,25 @@ record Component(
 
     private Object readPrimitive(FieldReader in) throws IOException {
         return Objects.requireNonNull(readObject(in));
+    }
+
+    /** Checks that a record's constructor has not replaced a set or a map by one whose order differs between JVMs. */
+    void checkOrderIn(Object record) {
+        Object value = valueIn(record);
+        Set<?> keys = value instanceof Map<?, ?> map ? map.keySet() : (Set<?>) value;
+        if (keys == null || keys.isEmpty() || value instanceof EnumSet || value instanceof EnumMap) {
+            return;
+        }
+        // A spliterator also tells the order of what an unmodifiable view wraps.
+        if (SET_OF_ONE.isInstance(keys) || !keys.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
+            throw CodecException.at(
+                    place,
+                    new CodecException(
+                            ("the constructor makes a copy without a defined order, as %1$s.copyOf does, so replicas could"
+                                            + " iterate over it differently. Drop the copy, or write"
+                                            + " Collections.unmodifiable%1$s(new LinkedHash%1$s<>(...))")
+                                    .formatted(value instanceof Map ? "Map" : "Set")));
+        }
     }
 
     int versionIn(Object record) {

@@ -9,45 +9,75 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** An enum, whose constants are stored as the hashes of their names, so that their order may change. */
 final class EnumType implements ValueType {
 
-    private final String name;
+    /**
+     * @param numbers by ordinal
+     * @param versions by ordinal
+     * @param sorted in the order of {@link #sortedNumbers}
+     */
+    // The arrays are only indexed, and the record is never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Constants(int[] numbers, int[] versions, Object[] sorted) {}
 
-    /** By ordinal. */
-    private final int[] numbers;
+    private final Class<?> type;
 
-    private final int[] versions;
+    /** By the names in the source. */
+    private final Map<String, Label> labels = new HashMap<>();
+
     private final int[] sortedNumbers;
 
-    /** In the order of {@link #sortedNumbers}. */
-    private final Object[] constants;
+    /**
+     * Null until the first use, because the enum's own initializer may be what makes this codec. Threads may race for
+     * it, since it is immutable.
+     */
+    private @Nullable Constants constants;
 
     EnumType(Class<?> type) {
-        Map<String, Label> labels = new HashMap<>();
-        for (Field field : type.getDeclaredFields()) {
-            labels.put(field.getName(), Label.of(field));
-        }
-        Object[] declared = type.getEnumConstants();
-        name = type.getSimpleName();
-        numbers = new int[declared.length];
-        versions = new int[declared.length];
+        this.type = type;
         Map<Integer, Label> taken = new HashMap<>();
+        for (Field field : type.getDeclaredFields()) {
+            if (field.isEnumConstant()) {
+                Label label = Label.of(field);
+                labels.put(field.getName(), label);
+                Label other = taken.put(FieldNumbers.ofConstant(label.name()), label);
+                if (other != null) {
+                    throw other.clashWith(label);
+                }
+            }
+        }
+        sortedNumbers =
+                taken.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
+    }
+
+    private Constants constants() {
+        Constants known = constants;
+        if (known == null) {
+            known = findConstants();
+            constants = known;
+        }
+        return known;
+    }
+
+    private Constants findConstants() {
+        Object[] declared = type.getEnumConstants();
+        int[] numbers = new int[declared.length];
+        int[] versions = new int[declared.length];
+        Object[] sorted = new Object[declared.length];
         for (int i = 0; i < declared.length; i++) {
             Label label = Objects.requireNonNull(labels.get(((Enum<?>) declared[i]).name()));
             numbers[i] = FieldNumbers.ofConstant(label.name());
-            versions[i] = Math.max(label.since(), Label.of(type).since());
-            Label other = taken.put(numbers[i], label);
-            if (other != null) {
-                throw other.clashWith(label);
-            }
+            versions[i] = sinceOf(label);
+            sorted[Arrays.binarySearch(sortedNumbers, numbers[i])] = declared[i];
         }
-        sortedNumbers = Arrays.stream(numbers).sorted().toArray();
-        constants = new Object[declared.length];
-        for (int i = 0; i < declared.length; i++) {
-            constants[Arrays.binarySearch(sortedNumbers, numbers[i])] = declared[i];
-        }
+        return new Constants(numbers, versions, sorted);
+    }
+
+    private int sinceOf(Label constant) {
+        return Math.max(constant.since(), Label.of(type).since());
     }
 
     // The ordinal is only an index into this process's tables.
@@ -58,7 +88,7 @@ final class EnumType implements ValueType {
 
     @Override
     public void write(FieldWriter out, int number, Object value) throws IOException {
-        out.wire.writeEnum(number, numbers[indexOf(value)]);
+        out.wire.writeEnum(number, constants().numbers[indexOf(value)]);
     }
 
     @Override
@@ -67,11 +97,11 @@ final class EnumType implements ValueType {
         int number = Math.toIntExact(in.readVarint());
         int index = Arrays.binarySearch(sortedNumbers, number);
         if (index < 0) {
-            throw new CodecException(name + " has no constant with the number " + number
+            throw new CodecException(type.getSimpleName() + " has no constant with the number " + number
                     + ". Either a newer version has written it, or it has been removed, or renamed without @StoredAs");
         }
         in.advance();
-        return constants[index];
+        return constants().sorted[index];
     }
 
     @Override
@@ -81,11 +111,11 @@ final class EnumType implements ValueType {
 
     @Override
     public int versionOf(Object value) {
-        return versions[indexOf(value)];
+        return constants().versions[indexOf(value)];
     }
 
     @Override
     public int newestVersion(Set<ValueType> seen) {
-        return Arrays.stream(versions).max().orElse(0);
+        return labels.values().stream().mapToInt(this::sinceOf).max().orElse(0);
     }
 }

@@ -10,9 +10,6 @@ import java.util.Arrays;
 /** The writing of one value. Nested values are groups, which need no length, so that a single pass streams them. */
 final class FieldWriter {
 
-    /** The version with which no component is left out. */
-    static final int ALL_VERSIONS = Integer.MAX_VALUE;
-
     private static final int KEY_BUFFER_BYTES = 64;
     private static final int STREAM_BUFFER_BYTES = 1 << 16;
 
@@ -23,35 +20,31 @@ final class FieldWriter {
 
     final CodedOutputStream wire;
 
-    /** Components of later versions are left out. */
-    final int version;
-
     private int depth;
 
-    private FieldWriter(CodedOutputStream wire, int version, int depth) {
+    private FieldWriter(CodedOutputStream wire, int depth) {
         this.wire = wire;
-        this.version = version;
         this.depth = depth;
     }
 
     /** @param expectedBytes a guess, with which the bytes are copied only once */
-    static Bytes toBytes(int version, int expectedBytes, Fields fields) throws IOException {
-        return toBytes(version, 0, Math.min(expectedBytes, STREAM_BUFFER_BYTES), fields);
+    static Bytes toBytes(int expectedBytes, Fields fields) throws IOException {
+        return toBytes(0, Math.min(expectedBytes, STREAM_BUFFER_BYTES), fields);
     }
 
-    private static Bytes toBytes(int version, int depth, int bufferBytes, Fields fields) throws IOException {
+    private static Bytes toBytes(int depth, int bufferBytes, Fields fields) throws IOException {
         Memory memory = new Memory();
-        new FieldWriter(CodedOutputStream.newInstance(memory, bufferBytes), version, depth).writeAll(fields);
+        new FieldWriter(CodedOutputStream.newInstance(memory, bufferBytes), depth).writeAll(fields);
         return Bytes.wrap(memory.array, 0, memory.size);
     }
 
     static void toStream(OutputStream out, Fields fields) throws IOException {
-        new FieldWriter(CodedOutputStream.newInstance(out, STREAM_BUFFER_BYTES), ALL_VERSIONS, 0).writeAll(fields);
+        new FieldWriter(CodedOutputStream.newInstance(out, STREAM_BUFFER_BYTES), 0).writeAll(fields);
     }
 
-    /** The bytes that these fields would have here. */
-    Bytes preview(Fields fields) throws IOException {
-        return toBytes(version, depth, KEY_BUFFER_BYTES, fields);
+    /** The bytes that these fields would have here, within so many further groups. */
+    Bytes preview(int groups, Fields fields) throws IOException {
+        return toBytes(depth + groups, KEY_BUFFER_BYTES, fields);
     }
 
     private void writeAll(Fields fields) throws IOException {

@@ -7,48 +7,34 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a set or a map, and their order.
  *
- * <p>In a command or a result, keys are sorted, so that equal values have equal bytes. In a snapshot, a restored
- * replica must go on to iterate as the others do, also over keys that it adds later. So a snapshot records how the
- * collection orders its keys, and sorts only those of a hash table, whose order no replica can rely on.
+ * <p>In a command or a result, keys are written sorted, so that equal values have equal bytes. In a snapshot, a
+ * restored replica must go on to iterate as the others do, also over keys that it adds later. So there the declared
+ * class says how the collection orders its keys, and they are written as they come.
  *
  * @param declared the declared class of the set or map
  */
 record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSnapshot) {
 
-    /** How a collection orders its keys. */
-    enum Order {
-        INSERTION,
-        NATURAL,
-        NONE
-    }
-
     /** Writes a set's element or a map's entry. */
     interface ItemWriter<E> {
         void write(E item, FieldWriter.Fields key) throws IOException;
     }
-
-    /** The fields that precede the keys of a snapshot's collection, unless it has the order of insertion. */
-    private static final int NATURAL_MARK = 3;
-
-    private static final int NONE_MARK = 4;
 
     /** The keys that are sorted by their values. All others are sorted by their bytes. */
     private static final Set<Class<?>> SORTED_BY_VALUE = Set.of(String.class, Long.class, Integer.class);
@@ -59,6 +45,11 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
         return SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
     }
 
+    /** Begins the shape of the set or map. The same keys iterate differently in a sorted one. */
+    String shapePrefix() {
+        return isSorted(declared) || declared == EnumSet.class || declared == EnumMap.class ? "sorted" : "";
+    }
+
     <E> void write(
             FieldWriter out,
             Object collection,
@@ -66,15 +57,9 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
             Function<E, @Nullable Object> keyOf,
             ItemWriter<E> writer)
             throws IOException {
-        if (isOfSnapshot || isSorted(declared)) {
-            checkHasNoComparator(collection);
-        }
-        Order order = isOfSnapshot ? orderOf(collection) : Order.NONE;
-        if (isOfSnapshot && order != Order.INSERTION) {
-            Scalar.BOOLEAN.write(out, order == Order.NATURAL ? NATURAL_MARK : NONE_MARK, true);
-        }
+        checkIsRestorable(collection);
         Collection<E> ordered = items;
-        if (order == Order.NONE && items.size() > 1) {
+        if (!isOfSnapshot && items.size() > 1) {
             if (!areSortedByValue(items, keyOf)) {
                 writeByBytes(out, items, keyOf, writer);
                 return;
@@ -86,29 +71,38 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
         }
     }
 
-    private static void checkHasNoComparator(Object collection) {
-        Comparator<?> comparator = switch (collection) {
-            case SortedSet<?> set -> set.comparator();
-            case SortedMap<?, ?> map -> map.comparator();
-            default -> null;
-        };
-        if (comparator != null && !comparator.equals(Comparator.naturalOrder())) {
-            throw new CodecException("a comparator cannot be stored; let the keys implement Comparable instead");
+    /** Checks that a set or a map behaves like the one that a reader creates for it. */
+    void checkIsRestorable(Object collection) {
+        if (isSorted(declared)) {
+            Comparator<?> comparator = collection instanceof SortedSet<?> set
+                    ? set.comparator()
+                    : ((SortedMap<?, ?>) collection).comparator();
+            if (comparator != null && !comparator.equals(Comparator.naturalOrder())) {
+                throw new CodecException("a comparator cannot be stored; let the keys implement Comparable instead");
+            }
+        }
+        if (isOfSnapshot && !collection.getClass().getName().startsWith("java.")) {
+            throw new CodecException("what the class " + collection.getClass().getName()
+                    + " adds would be lost in a load; use a class of the JDK, and move that code into execute");
+        }
+        if (isOfSnapshot && collection instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) {
+            throw new CodecException(
+                    "the order of access would be lost in a load; use the order of insertion, and putLast");
         }
     }
 
-    private static Order orderOf(Object collection) {
-        return switch (collection) {
-            case SortedSet<?> _, SortedMap<?, ?> _, EnumSet<?> _, EnumMap<?, ?> _ -> Order.NATURAL;
-            case LinkedHashSet<?> _, LinkedHashMap<?, ?> _ -> Order.INSERTION;
-            case HashSet<?> _, HashMap<?, ?> _, ConcurrentHashMap<?, ?> _, ConcurrentHashMap.KeySetView<?, ?> _ ->
-                Order.NONE;
-            // Set.of and Map.of iterate differently in each JVM, and have no public class.
-            default ->
-                collection.getClass().getNestHost().equals(Set.of().getClass().getNestHost())
-                        ? Order.NONE
-                        : Order.INSERTION;
-        };
+    /** No method tells it, so this reads the first key, and puts that back if it has moved. */
+    private static <K, V> boolean isInAccessOrder(LinkedHashMap<K, V> map) {
+        if (map.size() < 2) {
+            return false;
+        }
+        K first = map.sequencedKeySet().getFirst();
+        V value = map.get(first);
+        boolean hasMoved = !Objects.equals(first, map.sequencedKeySet().getFirst());
+        if (hasMoved) {
+            map.putFirst(first, value);
+        }
+        return hasMoved;
     }
 
     private static <E> boolean areSortedByValue(Collection<E> items, Function<E, @Nullable Object> keyOf) {
@@ -136,8 +130,10 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
             FieldWriter out, Collection<E> items, Function<E, @Nullable Object> keyOf, ItemWriter<E> writer)
             throws IOException {
         List<Encoded<E>> sorted = new ArrayList<>(items.size());
+        // A map's key is within the group of its entry.
+        int groups = Map.class.isAssignableFrom(declared) ? 1 : 0;
         for (E item : items) {
-            sorted.add(new Encoded<>(out.preview(to -> Elements.write(to, type, keyOf.apply(item))), item));
+            sorted.add(new Encoded<>(out.preview(groups, to -> Elements.write(to, type, keyOf.apply(item))), item));
         }
         sorted.sort(Comparator.comparing(Encoded::key));
         Bytes previous = Bytes.EMPTY;
@@ -150,42 +146,22 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
         }
     }
 
-    /** Reads the mark that may precede the keys. */
-    Order readOrder(FieldReader in) throws IOException {
-        int mark = in.number();
-        if (!isOfSnapshot || (mark != NATURAL_MARK && mark != NONE_MARK)) {
-            return Order.INSERTION;
-        }
-        Scalar.BOOLEAN.read(in);
-        return mark == NATURAL_MARK ? Order.NATURAL : Order.NONE;
-    }
-
     // The keys of an EnumSet are of an enum.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Set<@Nullable Object> newSet(Order order) {
+    Set<@Nullable Object> newSet() {
         if (declared == EnumSet.class) {
             return EnumSet.noneOf((Class) keyClass);
         }
-        if (isSorted(declared) || (order == Order.NATURAL && declared.isAssignableFrom(TreeSet.class))) {
-            return new TreeSet<>();
-        }
-        return order == Order.NONE && declared.isAssignableFrom(HashSet.class)
-                ? new HashSet<>()
-                : new LinkedHashSet<>();
+        return isSorted(declared) ? new TreeSet<>() : new LinkedHashSet<>();
     }
 
     // The keys of an EnumMap are of an enum.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Map<@Nullable Object, @Nullable Object> newMap(Order order) {
+    Map<@Nullable Object, @Nullable Object> newMap() {
         if (declared == EnumMap.class) {
             return new EnumMap(keyClass);
         }
-        if (isSorted(declared) || (order == Order.NATURAL && declared.isAssignableFrom(TreeMap.class))) {
-            return new TreeMap<>();
-        }
-        return order == Order.NONE && declared.isAssignableFrom(HashMap.class)
-                ? new HashMap<>()
-                : new LinkedHashMap<>();
+        return isSorted(declared) ? new TreeMap<>() : new LinkedHashMap<>();
     }
 
     /** Keys of a result may differ only in components that this version skips. */

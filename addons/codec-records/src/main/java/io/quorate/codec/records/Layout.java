@@ -33,8 +33,9 @@ record Layout(List<Field> fields, List<MethodHandle> getters, MethodHandle const
                 return ofRecord(type);
             }
             if (isObject(type)) {
-                Object instance = open(type.getDeclaredField("INSTANCE"), type).get(null);
-                return new Layout(List.of(), List.of(), MethodHandles.constant(type, instance));
+                // The field is still null if the object's initializer has led to the making of this codec.
+                MethodHandle instance = LOOKUP.unreflectGetter(open(type.getDeclaredField("INSTANCE"), type));
+                return new Layout(List.of(), List.of(), instance);
             }
             return ofDataClass(type);
         } catch (ReflectiveOperationException e) {

@@ -34,7 +34,7 @@ record MapType(Keys keys, ValueType values) implements ValueType {
     @Override
     public Object read(FieldReader in) throws IOException {
         int end = in.enter();
-        Map<@Nullable Object, @Nullable Object> map = keys.newMap(keys.readOrder(in));
+        Map<@Nullable Object, @Nullable Object> map = keys.newMap();
         while (in.number() == ENTRY) {
             int entryEnd = in.enter();
             int size = map.size();
@@ -48,7 +48,7 @@ record MapType(Keys keys, ValueType values) implements ValueType {
 
     @Override
     public String shape(List<RecordType> enclosing) {
-        return "map<" + keys.type().shape(enclosing) + "," + values.shape(enclosing) + ">";
+        return keys.shapePrefix() + "map<" + keys.type().shape(enclosing) + "," + values.shape(enclosing) + ">";
     }
 
     @Override
@@ -64,11 +64,13 @@ record MapType(Keys keys, ValueType values) implements ValueType {
 
     @Override
     public Object empty() {
-        return keys.newMap(Keys.Order.INSERTION);
+        return keys.newMap();
     }
 
     @Override
     public boolean isEmpty(Object value) {
+        // An empty one may be left out, and is then never written.
+        keys.checkIsRestorable(value);
         return ((Map<?, ?>) value).isEmpty();
     }
 }

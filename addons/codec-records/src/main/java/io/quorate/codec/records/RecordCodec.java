@@ -32,8 +32,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Equal values have equal bytes in every JVM, and in every release. Components may be reordered; a new one needs
  * {@link Since}, and a renamed one {@link StoredAs}. Decoding creates only the declared types, through their
- * constructors, and throws an {@link IllegalArgumentException} for bytes that other types have written. Decoded
- * collections are mutable, and iterate in the same order on every replica.
+ * constructors, and throws an {@link IllegalArgumentException} for bytes that other types have written. A constructor
+ * runs at each replica and in each replay, so it must accept for ever what it has accepted once.
+ *
+ * <p>Decoded collections are mutable, and iterate in the same order on every replica. {@link #decode} refuses a record
+ * whose constructor replaces a set or a map by one without a defined order, as {@code Set.copyOf} does.
  *
  * @param <T> the type of the values
  */
@@ -99,17 +102,12 @@ public final class RecordCodec<T> implements Codec<T> {
 
     @Override
     public Bytes encode(T value) {
-        return encodeResult(value, FieldWriter.ALL_VERSIONS);
-    }
-
-    @Override
-    public Bytes encodeResult(T result, int versionInUse) {
-        Objects.requireNonNull(result, "only a component, a result or an answer may be null");
+        Objects.requireNonNull(value, "only a component, a result or an answer may be null");
         try {
-            return root.encode(result, versionInUse);
+            return root.encode(value);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "cannot encode " + result.getClass().getName() + ": " + e, e);
+                    "cannot encode " + value.getClass().getName() + ": " + e, e);
         }
     }
 

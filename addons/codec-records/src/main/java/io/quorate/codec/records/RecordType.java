@@ -37,6 +37,9 @@ final class RecordType implements ValueType {
     /** The components that may require a version. */
     private List<Component> versioned = List.of();
 
+    /** The components that are sets or maps. */
+    private Component[] keyed = {};
+
     private MethodHandle reader = MethodHandles.empty(methodType(Object.class, FieldReader.class));
     private MethodHandle writer = MethodHandles.empty(methodType(void.class, FieldWriter.class, Object.class));
 
@@ -62,6 +65,9 @@ final class RecordType implements ValueType {
         versioned = stored.stream()
                 .filter(each -> each.since() > 0 || each.type().newestVersion(new HashSet<>()) > 0)
                 .toList();
+        keyed = stored.stream()
+                .filter(each -> each.type() instanceof SetType || each.type() instanceof MapType)
+                .toArray(Component[]::new);
         for (Component component : stored.reversed()) {
             writer = MethodHandles.foldArguments(writer, component.writer());
         }
@@ -84,14 +90,15 @@ final class RecordType implements ValueType {
         List<Component> components = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
+            Class<?> raw = layout.fields().get(i).getType();
+            // A missing field is zero for a primitive and null for its box, so the two must not pass for each other.
             int number = part.label.since() == 0
                     ? originals.indexOf(part) + 1
-                    : FieldNumbers.of(part.label.name(), part.type.shape(List.of()));
+                    : FieldNumbers.of(part.label.name(), part.type.shape(List.of()) + (raw.isPrimitive() ? "!" : ""));
             Label other = taken.put(number, part.label);
             if (other != null) {
                 throw other.clashWith(part.label);
             }
-            Class<?> raw = layout.fields().get(i).getType();
             components.add(new Component(
                     part.label.place(),
                     number,
@@ -130,6 +137,11 @@ final class RecordType implements ValueType {
             int end = in.enter();
             Object value = (Object) reader.invokeExact(in);
             in.leave(end);
+            if (!in.skipsNewer) {
+                for (Component component : keyed) {
+                    component.checkOrderIn(value);
+                }
+            }
             return value;
         } catch (IOException | Error e) {
             throw e;

@@ -200,27 +200,29 @@ final class Schema {
         links.add(record::link);
         for (Field field : layout.fields()) {
             Label label = Label.of(field);
-            Declared component = type.resolve(field.getGenericType());
-            if (isOfSnapshot && label.since() > 0 && OF_ANY_ORDER.contains(component.raw())) {
-                throw refusal(
-                        label.place(),
-                        component,
-                        "an older snapshot cannot tell how it orders its keys, so declare it as a SortedSet, a"
-                                + " SortedMap, a LinkedHashSet or a LinkedHashMap");
-            }
-            record.add(label, typeOf(component, label.place()));
+            record.add(label, typeOf(type.resolve(field.getGenericType()), label.place()));
         }
         return record;
     }
 
     private Keys keysOf(Declared type, String place) {
         Class<?> key = type.argument(0).raw();
+        String kind = Set.class.isAssignableFrom(type.raw()) ? "Set" : "Map";
+        if (isOfSnapshot && OF_ANY_ORDER.contains(type.raw())) {
+            throw refusal(
+                    place,
+                    type,
+                    ("it may be a Hash%1$s, which iterates in another order after a load. Declare it as a Sorted%1$s,"
+                                    + " or as a LinkedHash%1$s if no command or result contains it")
+                            .formatted(kind));
+        }
         if (!isOfSnapshot && SEQUENCED.contains(type.raw())) {
             throw refusal(
                     place,
                     type,
-                    "equal values have equal bytes, so its order would be lost. Declare it as a Set or a Map, or use"
-                            + " a List");
+                    ("equal values have equal bytes, so its order would be lost. Declare it as a %1$s, or as a"
+                                    + " Sorted%1$s if a state contains it too, or use a List")
+                            .formatted(kind));
         }
         ValueType stored = typeOf(type.argument(0), place);
         if (key == byte[].class) {

@@ -19,7 +19,7 @@ record SetType(Keys keys) implements ValueType {
     @Override
     public Object read(FieldReader in) throws IOException {
         int end = in.enter();
-        Set<@Nullable Object> set = keys.newSet(keys.readOrder(in));
+        Set<@Nullable Object> set = keys.newSet();
         while (Elements.hasNext(in)) {
             Keys.checkIsNew(set.add(Elements.read(in, keys.type())), in);
         }
@@ -29,7 +29,7 @@ record SetType(Keys keys) implements ValueType {
 
     @Override
     public String shape(List<RecordType> enclosing) {
-        return "set<" + keys.type().shape(enclosing) + ">";
+        return keys.shapePrefix() + "set<" + keys.type().shape(enclosing) + ">";
     }
 
     @Override
@@ -44,11 +44,13 @@ record SetType(Keys keys) implements ValueType {
 
     @Override
     public Object empty() {
-        return keys.newSet(Keys.Order.INSERTION);
+        return keys.newSet();
     }
 
     @Override
     public boolean isEmpty(Object value) {
+        // An empty one may be left out, and is then never written.
+        keys.checkIsRestorable(value);
         return ((Set<?>) value).isEmpty();
     }
 }

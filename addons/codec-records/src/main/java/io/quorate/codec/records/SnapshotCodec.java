@@ -12,7 +12,7 @@ import java.util.Objects;
  * streams, so a state may have any size. Any thread may use it.
  *
  * <pre>{@code
- * record State(Map<Long, Order> orders) {}
+ * record State(SortedMap<Long, Order> orders) {}
  *
  * private static final SnapshotCodec<State> SNAPSHOTS = SnapshotCodec.of(State.class);
  * private State state = new State(new TreeMap<>());
@@ -26,8 +26,8 @@ import java.util.Objects;
  * }
  * }</pre>
  *
- * <p>Loaded collections are mutable. A set or a map orders its keys as the saved one did: a {@code TreeMap} stays
- * sorted, and a {@code LinkedHashMap} keeps the order of insertion. Hash tables with equal contents have equal bytes.
+ * <p>Loaded collections are mutable, and go on to iterate as the saved ones do. A hash table would not, so each map
+ * must be declared as a {@code SortedMap}, a {@code LinkedHashMap} or an {@code EnumMap}, and each set likewise.
  *
  * @param <T> the type of the state
  */
@@ -51,7 +51,8 @@ public final class SnapshotCodec<T> {
     /**
      * Writes a state, and leaves the stream open.
      *
-     * @throws IllegalArgumentException if the state contains itself, or a set or map with a comparator
+     * @throws IllegalArgumentException if the state contains itself, or a set or map that would behave differently
+     *     after a load: one with a comparator, in the order of access, or of a class outside the JDK
      */
     public void save(T state, DataOutputStream out) throws IOException {
         Objects.requireNonNull(state, "state");

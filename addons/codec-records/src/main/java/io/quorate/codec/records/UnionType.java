@@ -49,7 +49,12 @@ final class UnionType implements ValueType {
     }
 
     void add(Class<?> raw, Label label, ValueType type) {
-        byClass.putIfAbsent(raw, new Kind(raw, label, type));
+        Kind known = byClass.putIfAbsent(raw, new Kind(raw, label, type));
+        if (known != null && known.label.since() != label.since()) {
+            throw new IllegalArgumentException(
+                    "%s is a kind of %s through interfaces of different versions; move @Since to the records that are new"
+                            .formatted(label.place(), name));
+        }
     }
 
     void link() {
@@ -65,11 +70,10 @@ final class UnionType implements ValueType {
         sortedNumbers = Arrays.stream(kinds).mapToInt(kind -> kind.number).toArray();
     }
 
-    /** @param version components of later ones are left out */
-    Bytes encode(Object value, int version) throws IOException {
+    Bytes encode(Object value) throws IOException {
         Kind kind = kindOf(value);
         int expected = kind.expectedBytes;
-        Bytes bytes = FieldWriter.toBytes(version, expected, out -> kind.type.write(out, kind.number, value));
+        Bytes bytes = FieldWriter.toBytes(expected, out -> kind.type.write(out, kind.number, value));
         if (bytes.size() > expected || bytes.size() + EXPECTED_BYTES_MIN < expected / 2) {
             kind.expectedBytes = (int) Math.min(Integer.MAX_VALUE, EXPECTED_BYTES_MIN + bytes.size() * 9L / 8);
         }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,10 @@ class FormatTest {
         assertThat(RESERVE.results().encode(List.of(1L)).toHex()).isEqualTo("dbe5f481080bf094848008020cdce5f48108");
     }
 
-    record State(Set<String> linked, Set<String> sorted, Set<String> hashed) {}
+    record State(
+            LinkedHashSet<String> linked,
+            SortedSet<String> sorted,
+            @Since(2) int count) {}
 
     @Test
     void keepsTheBytesOfASnapshot() throws IOException {
@@ -135,13 +139,10 @@ class FormatTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         SnapshotCodec.of(State.class)
-                .save(
-                        new State(new LinkedHashSet<>(keys), new TreeSet<>(keys), Set.copyOf(keys)),
-                        new DataOutputStream(out));
+                .save(new State(new LinkedHashSet<>(keys), new TreeSet<>(keys), 1), new DataOutputStream(out));
 
         assertThat(HexFormat.of().formatHex(out.toByteArray()))
-                .isEqualTo(
-                        "00000026b3d38bfd0f0b20010a01610a01620c130a01620a0161141b18010a01610a01621cb4d38bfd0f00000000");
+                .isEqualTo("00000020fba3f0fd0f0b0a01620a01610c130a01610a01621498ccc5890b02fca3f0fd0f00000000");
     }
 
     @Test
@@ -183,6 +184,22 @@ class FormatTest {
                     .isThrownBy(() -> codec.decode(twice))
                     .withMessageContaining("twice");
         }
+    }
+
+    record Nest(Nest next, Map<Instant, Long> map) {}
+
+    @Test
+    void countsTheLevelsOfAMapsKeys() {
+        RecordCodec<Nest> codec = RecordCodec.of(Nest.class);
+        // The map, its entry and its key take three levels.
+        Nest nest = new Nest(null, Map.of(Instant.MIN, 1L, Instant.MAX, 2L));
+        for (int levels = 4; levels < 200; levels++) {
+            nest = new Nest(nest, null);
+        }
+        Nest deepest = nest;
+
+        assertThat(codec.decode(codec.encode(deepest))).isEqualTo(deepest);
+        assertThatIllegalArgumentException().isThrownBy(() -> codec.encode(new Nest(deepest, null)));
     }
 
     record Chain(Chain next) {}

@@ -137,16 +137,67 @@ class RecordCodecTest {
             for (long id : shuffled(random, 1L, 2L, 3L)) {
                 nested.put(shuffled(random, new Order(id), new Order(-id)), shuffled(random, id, -1L, 300L));
             }
-            Set<String> names = shuffled(random, "b", "ab", "c");
+            Set<String> names = shuffled(random, "b", "q", "ab");
             Bag bag = new Bag(
                     seed == 0 ? new TreeSet<>(names).reversed() : names, shuffled(random, DayOfWeek.values()), nested);
             encodings.add(codec.encode(bag));
             decoded.add(again(codec, bag).toString());
             assertThat(again(codec, bag)).isEqualTo(bag);
-            assertThat(again(codec, bag).names()).containsExactly("ab", "b", "c");
+            assertThat(again(codec, bag).names()).containsExactly("ab", "b", "q");
+            assertThat(again(codec, bag).days()).map(DayOfWeek::getValue).containsExactly(1, 3, 5, 7, 4, 2, 6);
         }
         assertThat(encodings).hasSize(1);
         assertThat(decoded).hasSize(1);
+    }
+
+    record Copying(String how, Set<String> set, Map<String, String> map) {
+        Copying {
+            switch (how) {
+                case "set" -> set = Set.copyOf(set);
+                case "view" -> set = Collections.unmodifiableSet(new HashSet<>(set));
+                case "map" -> map = Map.copyOf(map);
+                default -> {
+                    set = Collections.unmodifiableSet(new LinkedHashSet<>(set));
+                    map = Collections.unmodifiableMap(new LinkedHashMap<>(map));
+                }
+            }
+        }
+    }
+
+    @Test
+    void refusesACommandWhoseConstructorLosesTheOrder() {
+        RecordCodec<Copying> codec = RecordCodec.of(Copying.class);
+        for (String how : List.of("set", "view", "map")) {
+            Copying copying = new Copying(how, Set.of("a"), Map.of("a", ""));
+
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> again(codec, copying))
+                    .withMessageContainingAll("Copying.", "without a defined order", "Drop the copy");
+            assertThat(codec.decodeResult(codec.encode(copying))).isEqualTo(copying);
+        }
+        assertThat(again(codec, new Copying("ordered", Set.of("q", "b"), Map.of("a", "")))
+                        .set())
+                .containsExactly("b", "q");
+    }
+
+    /** The default method makes the initializer of the enum run that of the interface first. */
+    sealed interface Signal {
+        RecordCodec<Signal> CODEC = RecordCodec.of(Signal.class);
+
+        default Bytes encoded() {
+            return CODEC.encode(this);
+        }
+    }
+
+    enum Light implements Signal {
+        RED
+    }
+
+    @Test
+    void anEnumsInitializerMayMakeItsCodec() {
+        Bytes red = Light.RED.encoded();
+
+        assertThat(Signal.CODEC.decode(red)).isEqualTo(Light.RED);
     }
 
     @SafeVarargs

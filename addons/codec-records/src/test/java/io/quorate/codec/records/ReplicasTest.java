@@ -88,12 +88,11 @@ class ReplicasTest {
     }
 
     @Test
-    void aResultGetsItsNewComponentOnceTheVersionIsInUse() throws IOException {
+    void aResultHasItsNewComponentBeforeTheVersionIsInUse() throws IOException {
         Echoes state = new Echoes(2);
         try (TypedReplica<Echo, Object> replica = start(state).typed(state)) {
-            assertThat(join(replica.submit(new Echo(1, null)))).isEqualTo(new Echoed(1, false));
+            assertThat(join(replica.submit(new Echo(1, null)))).isEqualTo(new Echoed(1, true));
             assertThat(join(replica.submit(new Echo(2, "memo")))).isEqualTo(new Echoed(2, true));
-            assertThat(join(replica.submit(new Echo(3, null)))).isEqualTo(new Echoed(3, true));
         }
     }
 

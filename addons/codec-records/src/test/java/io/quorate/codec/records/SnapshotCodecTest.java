@@ -15,13 +15,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
 
-    record State(Map<String, Long> map, Set<DayOfWeek> set) {}
+    record State(SortedMap<String, Long> map, LinkedHashSet<String> set) {}
 
     private static final SnapshotCodec<State> STATE = SnapshotCodec.of(State.class);
 
@@ -45,36 +44,22 @@ class SnapshotCodecTest {
 
     @Test
     void aLoadedStateGoesOnInTheOrderOfTheSavedOne() throws IOException {
-        for (State saved : List.of(
-                new State(new TreeMap<>(), new TreeSet<>()),
-                new State(new LinkedHashMap<>(), new LinkedHashSet<>()),
-                new State(new HashMap<>(), EnumSet.noneOf(DayOfWeek.class)))) {
-            add(saved, "z", DayOfWeek.SUNDAY);
-            add(saved, "b", DayOfWeek.MONDAY);
-            State loaded = STATE.load(input(save(STATE, saved)));
+        State saved = new State(new TreeMap<>(), new LinkedHashSet<>());
+        add(saved, "r");
+        add(saved, "b");
+        State loaded = STATE.load(input(save(STATE, saved)));
 
-            add(saved, "m", DayOfWeek.FRIDAY);
-            add(loaded, "m", DayOfWeek.FRIDAY);
+        add(saved, "q");
+        add(loaded, "q");
 
-            assertThat(loaded.toString()).isEqualTo(saved.toString());
-            assertThat(save(STATE, loaded)).isEqualTo(save(STATE, saved));
-        }
+        assertThat(loaded.map().keySet()).containsExactly("b", "q", "r");
+        assertThat(loaded.set()).containsExactly("r", "b", "q");
+        assertThat(save(STATE, loaded)).isEqualTo(save(STATE, saved));
     }
 
-    private static void add(State state, String key, DayOfWeek day) {
+    private static void add(State state, String key) {
         state.map().put(key, 1L);
-        state.set().add(day);
-    }
-
-    @Test
-    void equalHashTablesHaveEqualBytes() throws IOException {
-        Map<String, Long> map = Map.of("a", 1L, "q", 2L, "Z", 3L, "zz", 4L);
-        Map<String, Long> large = new HashMap<>(4_096);
-        large.putAll(map);
-
-        assertThat(save(STATE, new State(large, null)))
-                .isEqualTo(save(STATE, new State(new HashMap<>(map), null)))
-                .isEqualTo(save(STATE, new State(map, null)));
+        state.set().add(key);
     }
 
     @Test
@@ -99,8 +84,40 @@ class SnapshotCodecTest {
     }
 
     @Test
+    void refusesAComparatorOfASetThatIsLeftOut() {
+        Next state = new Next(null, null, new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> save(SnapshotCodec.of(Next.class), state))
+                .withMessageStartingWith("Next.blocked: a comparator cannot be stored");
+    }
+
+    @Test
+    void refusesALinkedMapThatIsBoundedOrInTheOrderOfAccess() {
+        record Recent(LinkedHashMap<String, Long> map) {}
+        SnapshotCodec<Recent> codec = SnapshotCodec.of(Recent.class);
+        Recent bounded = new Recent(new LinkedHashMap<>() {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+                return size() > 10;
+            }
+        });
+        Recent accessed = new Recent(new LinkedHashMap<>(16, 0.75f, true));
+        accessed.map().put("b", 1L);
+        accessed.map().put("a", 2L);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> save(codec, bounded))
+                .withMessageContaining("use a class of the JDK");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> save(codec, accessed))
+                .withMessageContaining("order of access");
+        assertThat(accessed.map().keySet()).containsExactly("b", "a");
+    }
+
+    @Test
     void readsNothingBeyondItsStateAndRefusesLess() throws IOException {
-        State state = new State(Map.of("k".repeat(200_000), 1L), Set.of());
+        State state = new State(new TreeMap<>(Map.of("k".repeat(200_000), 1L)), null);
         byte[] saved = save(STATE, state);
         DataInputStream followed = input(Arrays.copyOf(saved, saved.length + 3));
 
@@ -111,14 +128,14 @@ class SnapshotCodecTest {
 
     @StoredAs("State")
     record Next(
-            Map<String, Long> map,
-            Set<DayOfWeek> set,
+            SortedMap<String, Long> map,
+            LinkedHashSet<String> set,
             @Since(2) SortedSet<String> blocked) {}
 
     @Test
     void oldCodeLoadsANewStateUntilANewComponentIsSet() throws IOException {
         SnapshotCodec<Next> codec = SnapshotCodec.of(Next.class);
-        byte[] old = save(STATE, new State(Map.of("a", 1L), Set.of()));
+        byte[] old = save(STATE, new State(new TreeMap<>(Map.of("a", 1L)), null));
         Next next = codec.load(input(old));
 
         assertThat(save(codec, next)).isEqualTo(old);
@@ -129,12 +146,16 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aNewSetMustDeclareItsOrder() {
-        record Vague(@Since(2) Set<String> blocked) {}
+    void eachSetAndMapMustDeclareItsOrder() {
+        record Vague(Map<String, Long> counts) {}
+        record Order(Set<String> seats) {}
+        record Within(List<Order> orders) {}
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SnapshotCodec.of(Vague.class))
-                .withMessageContaining("Vague.blocked")
-                .withMessageContaining("declare it as a SortedSet");
+                .withMessageContainingAll("Vague.counts", "Declare it as a SortedMap");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SnapshotCodec.of(Within.class))
+                .withMessageContainingAll("Order.seats", "Declare it as a SortedSet");
     }
 }

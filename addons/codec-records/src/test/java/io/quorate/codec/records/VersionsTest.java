@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 
 class VersionsTest {
@@ -124,11 +125,56 @@ class VersionsTest {
     }
 
     @Test
-    void aResultHasOnlyTheComponentsOfVersionsInUse() {
-        New result = order("memo", New.Pace.RELAXED, 9);
+    void aBoxOrAnOrderCannotChangeUnnoticed() {
+        record Plain(@Since(2) int count) {}
+        @StoredAs("Plain")
+        record Boxed(@Since(2) Integer count) {}
+        record Any(Set<String> set) {}
+        @StoredAs("Any")
+        record Sorted(SortedSet<String> set) {}
 
-        assertThat(NEW.encodeResult(result, 1)).isEqualTo(OLD.encode(BUY));
-        assertThat(NEW.decode(NEW.encodeResult(result, 2))).isEqualTo(order("memo", New.Pace.RELAXED, 0));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RecordCodec.of(Boxed.class)
+                        .decode(RecordCodec.of(Plain.class).encode(new Plain(1))))
+                .withMessageContaining("has another type");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RecordCodec.of(Sorted.class)
+                        .decode(RecordCodec.of(Any.class).encode(new Any(Set.of()))))
+                .withMessageContaining("had other components");
+    }
+
+    @Test
+    void refusesAFieldThatIsPresentButUnset() {
+        record Job(@Since(2) int priority, @Since(2) List<Integer> tags) {}
+        RecordCodec<Job> codec = RecordCodec.of(Job.class);
+        // Each has a root tag and a field's tag of five bytes, and then the value.
+        Bytes number = codec.encode(new Job(1, List.of()));
+        Bytes list = codec.encode(new Job(0, List.of(1)));
+
+        for (Bytes unset : List.of(
+                number.slice(0, 10).concat(Bytes.wrap(new byte[1])).concat(number.slice(11, number.size())),
+                list.slice(0, 10).concat(list.slice(12, list.size())))) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> codec.decode(unset))
+                    .withMessageContaining("must be left out");
+            assertThat(codec.decodeResult(unset)).isEqualTo(new Job(0, List.of()));
+        }
+    }
+
+    sealed interface Twice {
+        sealed interface Early extends Twice {}
+
+        @Since(2)
+        sealed interface Late extends Twice {}
+
+        record Both() implements Early, Late {}
+    }
+
+    @Test
+    void refusesAKindWhoseInterfacesDisagreeOnItsVersion() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RecordCodec.of(Twice.class))
+                .withMessageContaining("Both is a kind of Twice through interfaces of different versions");
     }
 
     @Test

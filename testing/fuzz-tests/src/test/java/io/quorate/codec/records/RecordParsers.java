@@ -15,8 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -36,9 +37,10 @@ public final class RecordParsers {
 
     record Nested(
             List<Sample> list,
-            Map<DayOfWeek, Optional<Sample>> map,
-            Set<Long> set,
-            @Since(2) SortedSet<String> names) implements Sample {}
+            SortedMap<DayOfWeek, Optional<Sample>> map,
+            SortedSet<Long> set,
+            @Since(2) SortedSet<String> names)
+            implements Sample {}
 
     private static final Plain PLAIN = new Plain("é😀".substring(0, 2), -3, 0.5, true, Bytes.utf8("note"));
 
@@ -47,8 +49,8 @@ public final class RecordParsers {
             new Standard(new BigDecimal("1.50"), Instant.EPOCH, LocalDate.EPOCH, new UUID(1, 2), 'x'),
             new Nested(
                     Arrays.asList(PLAIN, null),
-                    Map.of(DayOfWeek.MONDAY, Optional.of(PLAIN), DayOfWeek.FRIDAY, Optional.empty()),
-                    Set.of(1L, 300L),
+                    new TreeMap<>(Map.of(DayOfWeek.MONDAY, Optional.of(PLAIN), DayOfWeek.FRIDAY, Optional.empty())),
+                    new TreeSet<>(List.of(1L, 300L)),
                     new TreeSet<>(List.of("a", "b"))));
 
     private static final RecordCodec<Sample> CODEC = RecordCodec.of(Sample.class);
