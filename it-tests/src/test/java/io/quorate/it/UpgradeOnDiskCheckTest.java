@@ -104,14 +104,15 @@ class UpgradeOnDiskCheckTest {
         return "page" + random.nextInt(10);
     }
 
-    private UpgradeCheck<String, OldVisits, NewVisits> upgradeTo(Opener<NewVisits> newCode) {
+    private UpgradeCheck<OldVisits, NewVisits> upgradeTo(Opener<NewVisits> newCode) {
         return StateMachineCheck.upgradeOnDisk(
                 folder -> new OldVisits(folder, CREATE),
                 newCode,
+                UpgradeOnDiskCheckTest::page,
                 random -> random.nextInt(8) == 0 ? CLEAR : page(random));
     }
 
-    private static void assertFinds(UpgradeCheck<?, ?, ?> check, String... parts) {
+    private static void assertFinds(UpgradeCheck<?, ?> check, String... parts) {
         assertThatThrownBy(() -> check.check(1, 1))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(parts);
@@ -150,7 +151,10 @@ class UpgradeOnDiskCheckTest {
         };
         assertFinds(
                 StateMachineCheck.upgradeOnDisk(
-                        folder -> new OldVisits(folder, CREATE), sameVersion, UpgradeOnDiskCheckTest::page),
+                        folder -> new OldVisits(folder, CREATE),
+                        sameVersion,
+                        UpgradeOnDiskCheckTest::page,
+                        UpgradeOnDiskCheckTest::page),
                 "rolled back after the migration",
                 "Raise stateMachineVersion() to 2");
     }
@@ -210,7 +214,7 @@ class UpgradeOnDiskCheckTest {
             }
         };
         assertFinds(
-                StateMachineCheck.upgradeOnDisk(DiskLetters.InRocks::new, withMark, _ -> "a"),
+                StateMachineCheck.upgradeOnDisk(DiskLetters.InRocks::new, withMark, _ -> "a", _ -> "a"),
                 "after the command a, the new code has other data",
                 "Raise stateMachineVersion() to 2");
     }

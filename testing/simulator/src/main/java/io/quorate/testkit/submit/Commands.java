@@ -2,12 +2,14 @@ package io.quorate.testkit.submit;
 
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.sim.SimRandom;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,23 @@ final class Commands {
         drawn.put(command.bytes(), command.value());
         byte[] number = ByteBuffer.allocate(Integer.BYTES).putInt(request).array();
         return Bytes.wrap(number).concat(command.bytes());
+    }
+
+    /**
+     * How a command changes if it is decoded a second time. Other bytes alone are no change, since a codec may write a
+     * hash table in any order. Nor are other fields alone, which a codec may leave out.
+     */
+    static <C> Optional<String> changeByDecoding(Codec<C> codec, Bytes command) {
+        try {
+            C once = codec.decode(command);
+            Bytes again = codec.encode(once);
+            return again.equals(command)
+                    ? Optional.empty()
+                    : StateFields.of(once).differenceTo(StateFields.of(codec.decode(again)));
+        } catch (Throwable refused) {
+            // The replicas show what becomes of such a command.
+            return Optional.empty();
+        }
     }
 
     static int requestOf(Bytes numbered) {

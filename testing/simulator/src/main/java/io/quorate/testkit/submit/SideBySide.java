@@ -1,8 +1,10 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.Decision;
 import io.quorate.api.EncodedResult;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.host.SessionMark;
 import io.quorate.runtime.session.StandaloneState;
@@ -160,27 +162,65 @@ final class SideBySide {
         if (isEarly && !isRejection(ofOld)) {
             throw commands.appliedEarly(command);
         }
-        if (!areAlike(ofOld, ofNew) && !(isEarly && isRejection(ofNew))) {
-            String shownOld = Commands.showResult(older.machine, ofOld);
-            String shownNew = Commands.showResult(next.machine, ofNew);
-            throw shownOld.equals(shownNew)
-                    ? new UpgradeFault(
-                            "the new code encodes the result %s of %s as %s"
-                                    .formatted(
-                                            shownNew,
-                                            commands.show(command),
-                                            StateFields.contrast(
-                                                    EncodedResult.parse(ofNew).body(),
-                                                    EncodedResult.parse(ofOld).body())),
-                            "Keep the bytes of old results, since each replica decodes the results of the others")
-                    : new UpgradeFault(
-                            "the new code answers %s with %s instead of %s"
-                                    .formatted(commands.show(command), shownNew, shownOld),
-                            isRejection(ofOld) && !isRejection(ofNew)
-                                    ? remedyForChange() + ". If the command is new, let it require version "
-                                            + Math.max(2, versions.next()) + " instead"
-                                    : remedyForChange());
+        if (areAlike(ofOld, ofNew) || (isEarly && isRejection(ofNew))) {
+            return;
         }
+        String shownOld = Commands.showResult(older.machine, ofOld);
+        String shownNew = Commands.showResult(next.machine, ofNew);
+        if (areReadAlike(ofOld, ofNew)) {
+            // A retry at an upgraded replica gets the result that an old one has stored.
+            if (!isReadBy(TypedAccess.resultsOf(next.machine), ofOld)) {
+                throw new UpgradeFault(
+                        "the new code reads the old result %s of %s as %s"
+                                .formatted(shownOld, commands.show(command), Commands.showResult(next.machine, ofOld)),
+                        "Let it read the old bytes, and let the result's constructor accept new components that are unset");
+            }
+            return;
+        }
+        String difference = "the new code answers %s with %s".formatted(commands.show(command), shownNew);
+        if (isValue(ofOld)
+                && isValue(ofNew)
+                && (shownOld.equals(shownNew) || readByOldCode(ofNew).isEmpty())) {
+            throw new UpgradeFault(
+                    difference + ", which the old code reads as " + Commands.showResult(older.machine, ofNew),
+                    versions.remedy("mark a new component of a result with @Since(" + versions.next() + ")")
+                            + ". Otherwise keep the bytes of old results, since each replica decodes those of the others");
+        }
+        throw new UpgradeFault(
+                difference + " instead of " + shownOld,
+                isRejection(ofOld) && !isRejection(ofNew)
+                        ? remedyForChange() + ". If the command is new, let it require version "
+                                + Math.max(2, versions.next()) + " instead"
+                        : remedyForChange());
+    }
+
+    /** Whether two results are one value for an old caller, whose codec may skip new fields. */
+    boolean areReadAlike(Bytes one, Bytes other) {
+        Optional<StateFields> value = readByOldCode(one);
+        return value.isPresent() && value.equals(readByOldCode(other));
+    }
+
+    /** Empty if the result is no value that the old code can decode. */
+    private Optional<StateFields> readByOldCode(Bytes result) {
+        try {
+            return Optional.ofNullable(older.machine.decodeResult(result)).map(StateFields::of);
+        } catch (RuntimeException noValue) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a codec gets all of an old result, so that it can pass it on to an old caller. */
+    private <R> boolean isReadBy(Codec<R> codec, Bytes ofOld) {
+        try {
+            Bytes again = codec.encode(EncodedResult.parse(ofOld).decode(codec));
+            return areReadAlike(ofOld, EncodedResult.value(again).stored());
+        } catch (RuntimeException refused) {
+            return false;
+        }
+    }
+
+    private static boolean isValue(Bytes result) {
+        return EncodedResult.parse(result).kind() == EncodedResult.Kind.VALUE;
     }
 
     /**

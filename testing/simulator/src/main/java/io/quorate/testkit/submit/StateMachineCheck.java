@@ -1,10 +1,12 @@
 package io.quorate.testkit.submit;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Providers;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.support.OpenParts;
@@ -29,7 +31,8 @@ import java.util.function.Supplier;
  * <p>The check fails if replicas differ in a result, a field, a timer or their
  * {@linkplain io.quorate.api.CanonicalState canonical form} after the same commands, or a snapshot does not restore
  * every field. Mark fields that are not part of the state {@code transient}, or say what to compare with
- * {@link #comparing}. Commands may have up to 3,900 bytes.
+ * {@link #comparing}. Commands may have up to 3,900 bytes, and the check fails if their constructor changes them each
+ * time it runs.
  *
  * <p>It also fails at an exception that may be the trouble of one machine, such as an {@link Error} or an
  * {@link java.io.IOException}. A running group {@linkplain io.quorate.api.FailedCommands rejects} such a command, but
@@ -80,7 +83,7 @@ public final class StateMachineCheck<S extends StateMachine> {
     public static <C, S extends TypedStateMachine<C, ?>> StateMachineCheck<S> of(
             Supplier<S> machines, Function<Random, ? extends C> commands) {
         S encoder = machines.get();
-        return drawing(machines, commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+        return drawing(machines, commands.andThen(command -> encoded(encoder, command)));
     }
 
     /**
@@ -97,7 +100,7 @@ public final class StateMachineCheck<S extends StateMachine> {
         StoreFolders<S> folders = new StoreFolders<>(machines);
         S encoder = folders.get();
         OpenParts.closeAll(encoder, folders);
-        return drawing(folders, commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+        return drawing(folders, commands.andThen(command -> encoded(encoder, command)));
     }
 
     /**
@@ -125,13 +128,18 @@ public final class StateMachineCheck<S extends StateMachine> {
      *
      * @param oldCode creates an empty state machine of the release that runs today
      * @param newCode creates an empty state machine of the next release
-     * @param commands draws a command of the new code, using only the given generator. It draws both those that the old
-     *     code knows and those that are new
+     * @param oldCommands draws a command of the old code, using only the given generator. These stand for the old log
+     *     and the old clients, so they should be of every kind
+     * @param newCommands draws a command of the new code, among them those that are new
      */
     public static <B, C, O extends TypedStateMachine<B, ?>, N extends TypedStateMachine<C, ?>>
-            UpgradeCheck<B, O, N> upgrade(
-                    Supplier<O> oldCode, Supplier<N> newCode, Function<Random, ? extends C> commands) {
-        return new UpgradeCheck<>(Upgrade.<O, N>of(_ -> oldCode.get(), _ -> newCode.get(), false, commands));
+            UpgradeCheck<O, N> upgrade(
+                    Supplier<O> oldCode,
+                    Supplier<N> newCode,
+                    Function<Random, ? extends B> oldCommands,
+                    Function<Random, ? extends C> newCommands) {
+        return new UpgradeCheck<>(
+                Upgrade.<O, N>of(_ -> oldCode.get(), _ -> newCode.get(), false, oldCommands, newCommands));
     }
 
     /**
@@ -142,14 +150,28 @@ public final class StateMachineCheck<S extends StateMachine> {
      * @param newCode opens a state machine in a folder that the old code has left, as an upgraded replica does
      */
     public static <B, C, O extends TransactionalStateMachine<B, ?, ?>, N extends TransactionalStateMachine<C, ?, ?>>
-            UpgradeCheck<B, O, N> upgradeOnDisk(
-                    Opener<O> oldCode, Opener<N> newCode, Function<Random, ? extends C> commands) {
-        return new UpgradeCheck<>(Upgrade.of(oldCode, newCode, true, commands));
+            UpgradeCheck<O, N> upgradeOnDisk(
+                    Opener<O> oldCode,
+                    Opener<N> newCode,
+                    Function<Random, ? extends B> oldCommands,
+                    Function<Random, ? extends C> newCommands) {
+        return new UpgradeCheck<>(Upgrade.of(oldCode, newCode, true, oldCommands, newCommands));
     }
 
     private static <S extends StateMachine> StateMachineCheck<S> drawing(
             Supplier<S> machines, Function<Random, Subject.Command> commands) {
         return new StateMachineCheck<>(new Subject<>(machines, machine -> machine, commands, true));
+    }
+
+    private static <C> Subject.Command encoded(AbstractTypedStateMachine<C, ?> machine, C value) {
+        Bytes command = machine.encodeCommand(value);
+        Optional<String> change = Commands.changeByDecoding(TypedAccess.commandsOf(machine), command);
+        if (change.isPresent()) {
+            throw new AssertionError(
+                    "each decoding changes the command %s further: %s. A constructor runs again at each replica, so let it keep the values that it has made"
+                            .formatted(StateFields.show(value), change.get()));
+        }
+        return checked(value, command);
     }
 
     static Subject.Command checked(Object value, Bytes command) {

@@ -23,10 +23,10 @@ record Upgrade<O extends AbstractTypedStateMachine<?, ?>, N extends AbstractType
      *
      * @param opener ignores its folder if the state is in memory
      * @param view returns the part of a state machine that is its state
-     * @param commands each draws a command of this class
+     * @param commands draws a command of this class
      */
     record Release<S extends AbstractTypedStateMachine<?, ?>>(
-            Opener<S> opener, Function<? super S, ?> view, List<Function<Random, ?>> commands) {}
+            Opener<S> opener, Function<? super S, ?> view, Function<Random, ?> commands) {}
 
     /** @param arguments draws an encoded argument */
     record Query(NamedQuery<?, ?> query, Function<Random, Argument> arguments) {}
@@ -34,17 +34,16 @@ record Upgrade<O extends AbstractTypedStateMachine<?, ?>, N extends AbstractType
     record Argument(@Nullable Object value, Bytes bytes) {}
 
     static <O extends AbstractTypedStateMachine<?, ?>, N extends AbstractTypedStateMachine<?, ?>> Upgrade<O, N> of(
-            Opener<O> older, Opener<N> newer, boolean isOnDisk, Function<Random, ?> commands) {
+            Opener<O> older,
+            Opener<N> newer,
+            boolean isOnDisk,
+            Function<Random, ?> oldCommands,
+            Function<Random, ?> newCommands) {
         return new Upgrade<>(
-                new Release<>(older, machine -> machine, List.of()),
-                new Release<>(newer, machine -> machine, List.of(commands)),
+                new Release<>(older, machine -> machine, oldCommands),
+                new Release<>(newer, machine -> machine, newCommands),
                 isOnDisk,
                 List.of());
-    }
-
-    Upgrade<O, N> withOldCommands(Function<Random, ?> commands) {
-        return new Upgrade<>(
-                new Release<>(older.opener, older.view, plus(older.commands, commands)), newer, isOnDisk, queries);
     }
 
     Upgrade<O, N> withViews(Function<? super O, ?> oldView, Function<? super N, ?> newView) {
@@ -56,10 +55,10 @@ record Upgrade<O extends AbstractTypedStateMachine<?, ?>, N extends AbstractType
     }
 
     Upgrade<O, N> withQuery(Query query) {
-        return new Upgrade<>(older, newer, isOnDisk, plus(queries, query));
-    }
-
-    private static <T> List<T> plus(List<T> items, T last) {
-        return Stream.concat(items.stream(), Stream.of(last)).toList();
+        return new Upgrade<>(
+                older,
+                newer,
+                isOnDisk,
+                Stream.concat(queries.stream(), Stream.of(query)).toList());
     }
 }

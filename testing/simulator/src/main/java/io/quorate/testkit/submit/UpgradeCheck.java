@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * version. Get it from {@link StateMachineCheck#upgrade} or {@link StateMachineCheck#upgradeOnDisk}.
  *
  * <pre>{@code
- * StateMachineCheck.upgrade(ShopV1::new, Shop::new, ShopTest::randomCommand).check();
+ * StateMachineCheck.upgrade(ShopV1::new, Shop::new, ShopV1::draw, ShopTest::draw).check();
  * }</pre>
  *
  * <p>The check fails if
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the old code cannot decode a command that requires no new version, or a command requires a version that the new
  *       code does not declare;
  *   <li>the old code applies a command that requires the new version, or drops a part of a command;
- *   <li>the two classes encode an old command differently;
+ *   <li>the new code cannot decode an old command, or encodes it differently;
+ *   <li>one class cannot decode the other's result of an old command;
  *   <li>an old command or a timer has another result, leaves another state, or sets other timers in the new code, while
  *       the new version is not in use. Exceptions count as equal if their classes have the same simple name;
  *   <li>one class cannot load the other's snapshot, or loads another state from it;
@@ -41,12 +42,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The check sees only what the drawn commands bring about. All replicas have the same clock, so check with
  * {@link StateMachineCheck#of} that the new code is deterministic. Immutable.
  *
- * @param <B> the type of the old code's commands
  * @param <O> the old class
  * @param <N> the new class
  */
-public final class UpgradeCheck<
-        B, O extends AbstractTypedStateMachine<B, ?>, N extends AbstractTypedStateMachine<?, ?>> {
+public final class UpgradeCheck<O extends AbstractTypedStateMachine<?, ?>, N extends AbstractTypedStateMachine<?, ?>> {
 
     private static final int WORLDS_IN_MEMORY = 4;
     private static final int WORLDS_ON_DISK = 2;
@@ -71,20 +70,10 @@ public final class UpgradeCheck<
     }
 
     /**
-     * Returns this check, with commands of the old code too. The new code must decode each of them, and encode it as
-     * the old code does. That finds a kind or a field which the new code has lost, and its generator cannot draw.
-     *
-     * @param commands draws a command of the old code, using only the given generator
-     */
-    public UpgradeCheck<B, O, N> withOldCommands(Function<Random, ? extends B> commands) {
-        return new UpgradeCheck<>(upgrade.withOldCommands(commands), expectsNewCommands);
-    }
-
-    /**
      * Returns this check, for a version that no command requires, such as one that only changes the form of snapshots.
      * The check then passes although that version has never come into use.
      */
-    public UpgradeCheck<B, O, N> withoutNewCommands() {
+    public UpgradeCheck<O, N> withoutNewCommands() {
         return new UpgradeCheck<>(upgrade, false);
     }
 
@@ -95,7 +84,7 @@ public final class UpgradeCheck<
      * @param query as the callers of the old code have it; both classes declare its name
      * @param arguments draws an argument, using only the given generator
      */
-    public <A extends @Nullable Object> UpgradeCheck<B, O, N> withQuery(
+    public <A extends @Nullable Object> UpgradeCheck<O, N> withQuery(
             NamedQuery<A, ?> query, Function<Random, ? extends A> arguments) {
         Function<Random, Upgrade.Argument> encoded = random -> {
             A argument = arguments.apply(random);
@@ -110,7 +99,7 @@ public final class UpgradeCheck<
      *
      * @throws IllegalStateException for a state on disk, whose stores are compared whole
      */
-    public UpgradeCheck<B, O, N> comparing(Function<? super O, ?> oldView, Function<? super N, ?> newView) {
+    public UpgradeCheck<O, N> comparing(Function<? super O, ?> oldView, Function<? super N, ?> newView) {
         if (upgrade.isOnDisk()) {
             throw new IllegalStateException(
                     "a state on disk needs no view, since only the data of its store are compared");

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Function;
 
 /**
  * The commands of one upgrade. It draws more than the world needs, and passes each through both codecs first. That
@@ -71,18 +70,8 @@ final class UpgradeCommands {
 
     void draw(Upgrade<?, ?> upgrade, Random random) {
         for (int i = 0; i < DRAWN; i++) {
-            for (Function<Random, ?> generator : upgrade.older().commands()) {
-                addOfOldCode(encode(older, generator.apply(random)));
-            }
-            for (Function<Random, ?> generator : upgrade.newer().commands()) {
-                addOfNewCode(encode(newer, generator.apply(random)));
-            }
-        }
-        if (oldOnes.commands.isEmpty()) {
-            throw new UpgradeFault(
-                    "all %d drawn commands require the new version, so old and new code cannot be compared"
-                            .formatted(DRAWN),
-                    "Let the generator also draw commands that the old code knows");
+            addOfOldCode(encode(older, upgrade.older().commands().apply(random)));
+            addOfNewCode(encode(newer, upgrade.newer().commands().apply(random)));
         }
     }
 
@@ -160,7 +149,7 @@ final class UpgradeCommands {
         if (refusal.isPresent()) {
             throw new UpgradeFault(
                     "the new code cannot decode " + show(command) + ", so it cannot replay a log that has it",
-                    "Keep every kind and field of the old commands",
+                    "Keep every kind and field of the old commands, and let their constructors accept all that they did, with new components unset",
                     refusal.get());
         }
     }
@@ -213,7 +202,7 @@ final class UpgradeCommands {
         return new UpgradeFault(
                 "the old code accepts %s, although the new code requires version %d for it, so old and new replicas would diverge"
                         .formatted(show(command), newer.requiredVersionOf(command)),
-                "Never raise the version that an old command requires. If the command has a field that the old code ignores, "
+                "Never raise the version that an old command requires, as a constructor does that gives a component with @Since a default. If the command has a field that the old code ignores, "
                         + refuseUnknown());
     }
 

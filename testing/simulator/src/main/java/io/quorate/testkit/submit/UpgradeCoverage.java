@@ -42,19 +42,19 @@ final class UpgradeCoverage {
         if (!compared.hasSuccess) {
             throw new UpgradeFault(
                     "no command has succeeded while old and new code ran together; " + compared.lastRejection,
-                    "Let the generator draw commands that the old code accepts");
+                    "Let the old generator draw commands that the old code accepts");
         }
         // Version 1 comes into use without a command.
         if (expectsNewCommands && newVersion > Math.max(1, oldVersion) && highestRequired < newVersion) {
             throw new UpgradeFault(
                     "stateMachineVersion() has risen to %d, but no drawn command requires that version, so it has never come into use"
                             .formatted(newVersion),
-                    "Let the generator draw such a command, or call withoutNewCommands() if the version has none");
+                    "Let the new generator draw such a command, or call withoutNewCommands() if the version has none");
         }
         if (highestRequired > 0 && !ofNewVersion.hasSuccess) {
             throw new UpgradeFault(
                     "no command of the new version has succeeded; " + ofNewVersion.lastRejection,
-                    "Let the generator draw new commands that the new code accepts");
+                    "Let the new generator draw new commands that the new code accepts");
         }
     }
 }

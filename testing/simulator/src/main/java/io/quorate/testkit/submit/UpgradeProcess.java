@@ -160,11 +160,12 @@ final class UpgradeProcess implements SimServer.Instance {
             return expected;
         }
 
-        private static boolean areAlike(Bytes expected, Bytes actual) {
+        private boolean areAlike(Bytes expected, Bytes actual) {
             return expected.equals(actual)
                     || SubmittedCommands.isResultWithheld(expected)
                     || SubmittedCommands.isResultWithheld(actual)
-                    || (SideBySide.isRejection(expected) && SideBySide.isRejection(actual));
+                    || (SideBySide.isRejection(expected) && SideBySide.isRejection(actual))
+                    || world.log.areReadAlike(expected, actual);
         }
 
         @Override

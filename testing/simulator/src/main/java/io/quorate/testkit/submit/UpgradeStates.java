@@ -161,7 +161,7 @@ final class UpgradeStates {
             return "Let save write every field, and load read them under the same conditions";
         }
         return versions.remedy(
-                "let save and load use the new form only if groupContext().versionInUse() >= %1$d. Or give up the rollback: return %1$d from oldestSnapshotReader(), and let load choose by groupContext().snapshotVersion()"
+                "mark a new component of a SnapshotCodec's state with @Since(%1$d), and leave it unset until that version is in use. If you write snapshots by hand, let save and load use the new form only if groupContext().versionInUse() >= %1$d. Or give up the rollback: return %1$d from oldestSnapshotReader(), and let load choose by groupContext().snapshotVersion()"
                         .formatted(versions.next()));
     }
 

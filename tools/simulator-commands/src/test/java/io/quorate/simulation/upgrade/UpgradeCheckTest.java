@@ -25,15 +25,15 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class UpgradeCheckTest {
 
-    private static UpgradeCheck<OldShop.Order, OldShop, NewShop> upgradeTo(Supplier<NewShop> newCode) {
-        return StateMachineCheck.upgrade(OldShop::new, newCode, NewShop::draw);
+    private static UpgradeCheck<OldShop, NewShop> upgradeTo(Supplier<NewShop> newCode) {
+        return StateMachineCheck.upgrade(OldShop::new, newCode, OldShop::draw, NewShop::draw);
     }
 
-    private static void assertPasses(UpgradeCheck<?, ?, ?> check, long seed) {
+    private static void assertPasses(UpgradeCheck<?, ?> check, long seed) {
         assertThatCode(() -> check.check(seed, 1)).doesNotThrowAnyException();
     }
 
-    private static void assertFinds(UpgradeCheck<?, ?, ?> check, String... parts) {
+    private static void assertFinds(UpgradeCheck<?, ?> check, String... parts) {
         assertThatThrownBy(() -> check.check(1, 1))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageMatching("seed 1: .*")
@@ -79,8 +79,7 @@ class UpgradeCheckTest {
             }
         }
         assertPasses(
-                StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw)
-                        .withOldCommands(OldShop::draw)
+                StateMachineCheck.upgrade(Old::new, New::new, OldShop::draw, NewShop::draw)
                         .withQuery(OldShop.LEFT, OldShop::item)
                         .withQuery(NamedQuery.of("sales", Codec.STRING, Codec.LONG), _ -> "all"),
                 2);
@@ -140,7 +139,7 @@ class UpgradeCheckTest {
             }
         }
 
-        assertPasses(StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw), 3);
+        assertPasses(StateMachineCheck.upgrade(Old::new, New::new, OldShop::draw, NewShop::draw), 3);
 
         assertThat(entered).matches("o+[on]*n{10,}[on]*o{10,}[on]*n{10,}N[nN]*");
         assertThat(installed).as("the snapshots from peers").contains("1 at 2", "2 at 1");
@@ -155,12 +154,12 @@ class UpgradeCheckTest {
 
     @Test
     void anOldClassWithoutAVersionPasses() {
-        assertPasses(StateMachineCheck.upgrade(WithoutVersion::new, NewShop::new, NewShop::draw), 4);
+        assertPasses(StateMachineCheck.upgrade(WithoutVersion::new, NewShop::new, OldShop::draw, NewShop::draw), 4);
     }
 
     @Test
     void aChangeThatNeedsNoVersionPasses() {
-        assertPasses(StateMachineCheck.upgrade(OldShop::new, SameVersion::new, NewShop::drawOld), 5);
+        assertPasses(StateMachineCheck.upgrade(OldShop::new, SameVersion::new, OldShop::draw, NewShop::drawOld), 5);
     }
 
     private static class AlwaysSavesMemos extends NewShop {
@@ -237,45 +236,46 @@ class UpgradeCheckTest {
 
     @Test
     void classesInTheWrongOrderAreFound() {
-        assertFinds(StateMachineCheck.upgrade(NewShop::new, OldShop::new, OldShop::draw), "the old class first");
+        assertFinds(
+                StateMachineCheck.upgrade(NewShop::new, OldShop::new, NewShop::draw, OldShop::draw),
+                "the old class first");
     }
 
     @Test
     void anOldCodecThatDropsTheNewFieldIsFoundWithAndWithoutItsVersion() {
         for (Supplier<NewShop> newCode : List.<Supplier<NewShop>>of(NewShop::new, MemoWithoutVersion::new)) {
             assertFinds(
-                    StateMachineCheck.upgrade(() -> new OldShop(OldShop.LENIENT), newCode, NewShop::draw),
+                    StateMachineCheck.upgrade(
+                            () -> new OldShop(OldShop.LENIENT), newCode, OldShop::draw, NewShop::draw),
                     "the old codec drops a part of the command Stock[",
                     "memo=fragile], and reads it as Stock[");
         }
     }
 
     @Test
-    void aRaisedVersionOfAnOldCommandIsFoundWithAndWithoutTheOldGenerator() {
+    void aRaisedVersionOfAnOldCommandIsFoundByEitherGenerator() {
         class Raised extends NewShop {
             @Override
             protected int versionRequiredBy(NewShop.Order order) {
                 return order instanceof NewShop.Sell ? 2 : super.versionRequiredBy(order);
             }
         }
-        assertFinds(upgradeTo(Raised::new), "accepts the command Sell[", "Never raise");
+        assertFinds(
+                StateMachineCheck.upgrade(OldShop::new, Raised::new, _ -> new OldShop.Stock("tea", 1), NewShop::draw),
+                "accepts the command Sell[",
+                "Never raise");
         // Only the old generator draws a sale here, so only the codecs can have found it.
         assertFinds(
-                StateMachineCheck.upgrade(OldShop::new, Raised::new, _ -> new NewShop.Clear("all"))
-                        .withOldCommands(OldShop::draw),
+                StateMachineCheck.upgrade(OldShop::new, Raised::new, OldShop::draw, _ -> new NewShop.Clear("all")),
                 "accepts the command Sell[");
     }
 
     @Test
-    void otherBytesForAnOldCommandAreFoundByEitherGenerator() {
+    void otherBytesForAnOldCommandAreFound() {
         Codec<NewShop.Order> padded = Codec.of(order -> NewShop.bytes(NewShop.text(order) + " "), NewShop::decode);
         Supplier<NewShop> newCode = () -> new NewShop(padded, Codec.LONG);
 
         assertFinds(upgradeTo(newCode), " ' instead of 's", "idempotency key");
-        assertFinds(
-                StateMachineCheck.upgrade(OldShop::new, newCode, _ -> new NewShop.Clear("all"))
-                        .withOldCommands(OldShop::draw),
-                "idempotency key");
     }
 
     @Test
@@ -288,10 +288,10 @@ class UpgradeCheckTest {
         });
         assertFinds(
                 StateMachineCheck.upgrade(
-                                OldShop::new,
-                                () -> new NewShop(withoutSales, Codec.LONG),
-                                _ -> new NewShop.Clear("all"))
-                        .withOldCommands(OldShop::draw),
+                        OldShop::new,
+                        () -> new NewShop(withoutSales, Codec.LONG),
+                        OldShop::draw,
+                        _ -> new NewShop.Clear("all")),
                 "the new code cannot decode the command Sell[",
                 "replay");
     }
@@ -322,7 +322,7 @@ class UpgradeCheckTest {
             }
         }
         assertFinds(
-                StateMachineCheck.upgrade(WithoutSales::new, NewShop::new, NewShop::draw),
+                StateMachineCheck.upgrade(WithoutSales::new, NewShop::new, OldShop::draw, NewShop::draw),
                 "Sell[",
                 "If the command is new, let it require version 2");
     }
@@ -343,10 +343,14 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void otherBytesForAResultAreFound() {
-        Codec<Long> signed =
-                Codec.of(value -> NewShop.bytes("+" + value), bytes -> Long.valueOf(NewShop.words(bytes)[0]));
-        assertFinds(upgradeTo(() -> new NewShop(NewShop.CODEC, signed)), "the result 1", "'+1' instead of '1'");
+    void aResultThatTheOtherClassMisreadsIsFoundInEachDirection() {
+        Codec<Long> negated =
+                Codec.of(value -> NewShop.bytes("" + -value), bytes -> -Long.parseLong(NewShop.words(bytes)[0]));
+        Codec<Long> signed = Codec.of(
+                value -> NewShop.bytes("+" + value), bytes -> Long.valueOf("0" + NewShop.words(bytes)[0].substring(1)));
+
+        assertFinds(upgradeTo(() -> new NewShop(NewShop.CODEC, negated)), "with 1, which the old code reads as -1");
+        assertFinds(upgradeTo(() -> new NewShop(NewShop.CODEC, signed)), "reads the old result 1 of", "as 0");
     }
 
     @Test
@@ -402,7 +406,7 @@ class UpgradeCheckTest {
         }
         assertFinds(upgradeTo(Counting::new), "field 'orders' is 1 instead of 0");
         assertPasses(
-                StateMachineCheck.upgrade(OldShop::new, Counting::new, NewShop::drawOld)
+                StateMachineCheck.upgrade(OldShop::new, Counting::new, OldShop::draw, NewShop::drawOld)
                         .comparing(shop -> shop.stock, shop -> shop.shelves)
                         .withoutNewCommands(),
                 7);
@@ -427,7 +431,7 @@ class UpgradeCheckTest {
             }
         }
         assertFinds(
-                StateMachineCheck.upgrade(Old::new, New::new, NewShop::draw)
+                StateMachineCheck.upgrade(Old::new, New::new, OldShop::draw, NewShop::draw)
                         .comparing(shop -> shop.stock, shop -> shop.shelves),
                 "a replica with",
                 "which the log alone gives");
@@ -467,7 +471,7 @@ class UpgradeCheckTest {
         }
         var query = NamedQuery.of("sales", Codec.LONG);
         assertFinds(
-                StateMachineCheck.upgrade(Modest::new, Boasting::new, NewShop::draw)
+                StateMachineCheck.upgrade(Modest::new, Boasting::new, OldShop::draw, NewShop::draw)
                         .withQuery(query, _ -> null),
                 "answers the query 'sales' with 1 instead of 0");
         assertFinds(
@@ -566,7 +570,10 @@ class UpgradeCheckTest {
                 out.writeLong(sales);
             }
         }
-        assertFinds(StateMachineCheck.upgrade(Old::new, New::new, NewShop::drawOld), "writeCanonical", "Raise");
+        assertFinds(
+                StateMachineCheck.upgrade(Old::new, New::new, OldShop::draw, NewShop::drawOld),
+                "writeCanonical",
+                "Raise");
     }
 
     // ---- checks that prove nothing ----
@@ -574,16 +581,9 @@ class UpgradeCheckTest {
     @Test
     void aVersionThatNoCommandRequiresFails() {
         assertFinds(
-                StateMachineCheck.upgrade(OldShop::new, NewShop::new, NewShop::drawOld),
+                StateMachineCheck.upgrade(OldShop::new, NewShop::new, OldShop::draw, NewShop::drawOld),
                 "no drawn command requires that version",
                 "withoutNewCommands()");
-    }
-
-    @Test
-    void aGeneratorWithoutOldCommandsFails() {
-        assertFinds(
-                StateMachineCheck.upgrade(OldShop::new, NewShop::new, _ -> new NewShop.Clear("all")),
-                "cannot be compared");
     }
 
     @Test
@@ -598,7 +598,11 @@ class UpgradeCheckTest {
             }
         }
         assertFinds(
-                StateMachineCheck.upgrade(OldShop::new, SameVersion::new, _ -> new NewShop.Sell("nothing")),
+                StateMachineCheck.upgrade(
+                        OldShop::new,
+                        SameVersion::new,
+                        _ -> new OldShop.Sell("nothing"),
+                        _ -> new NewShop.Sell("nothing")),
                 "no command has succeeded while old and new code ran together",
                 "SoldOut");
         assertFinds(upgradeTo(NeverClears::new), "no command of the new version has succeeded", "not yet");
