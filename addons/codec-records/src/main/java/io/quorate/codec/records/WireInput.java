@@ -5,6 +5,9 @@ import io.quorate.api.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 class WireInput {
 
     private static final int STREAM_BUFFER_BYTES = 1 << 16;
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
 
     /** Null if the buffer has all bytes. */
     private final @Nullable InputStream source;
@@ -121,7 +127,27 @@ class WireInput {
         return utf8(buffer, position - length, length);
     }
 
+    // The deprecated constructor is right for ASCII, and unlike the others it is small enough to be inlined.
+    @SuppressWarnings("deprecation")
     private static String utf8(byte[] bytes, int offset, int length) {
+        return isShortAscii(bytes, offset, length)
+                ? new String(bytes, 0, offset, length)
+                : anyUtf8(bytes, offset, length);
+    }
+
+    /** Whether these are at most 16 bytes of ASCII, which two words cover. Near the array's end it may say no. */
+    private static boolean isShortAscii(byte[] bytes, int offset, int length) {
+        if (length > 2 * Long.BYTES || bytes.length - offset < Long.BYTES) {
+            return false;
+        }
+        long first = (long) WORDS.get(bytes, offset);
+        long bits = length < Long.BYTES
+                ? first & ((1L << (length * Byte.SIZE)) - 1)
+                : first | (long) WORDS.get(bytes, offset + length - Long.BYTES);
+        return (bits & HIGH_BITS) == 0;
+    }
+
+    private static String anyUtf8(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         // The constructor puts this character in place of what is malformed, but a text may also have it.
         if (text.indexOf('\uFFFD') >= 0 && !Bytes.utf8(text).equals(Bytes.wrap(bytes, offset, length))) {

@@ -107,8 +107,8 @@ class RecordCodecTest {
 
     @Test
     void codesArgumentsAndAnswers() {
-        assertThat(again(RecordCodec.listOf(Order.class), List.of(new Order(1))))
-                .containsExactly(new Order(1));
+        assertThat(again(RecordCodec.listOf(Order.class), Arrays.asList(new Order(1), null, new Order(2))))
+                .containsExactly(new Order(1), null, new Order(2));
         assertThat(again(RecordCodec.optionalOf(Order.class), Optional.empty())).isEmpty();
         assertThat(again(RecordCodec.mapOf(String.class, Long.class), Map.of("a", 1L)))
                 .containsEntry("a", 1L);
@@ -226,6 +226,16 @@ class RecordCodecTest {
     void keepsHalfOfASurrogatePair() {
         for (String seat : List.of("a😀".substring(0, 2), "😀".substring(1), "😀", "\uFFFD", "")) {
             assertThat(again(SHOP, new Reserve(seat, 1))).isEqualTo(new Reserve(seat, 1));
+        }
+    }
+
+    @Test
+    void keepsALetterOutsideAsciiAtEachPlace() {
+        for (int before = 0; before < 20; before++) {
+            for (int after = 0; after < 20; after++) {
+                Reserve command = new Reserve("a".repeat(before) + "é" + "a".repeat(after), 1);
+                assertThat(again(SHOP, command)).isEqualTo(command);
+            }
         }
     }
 
