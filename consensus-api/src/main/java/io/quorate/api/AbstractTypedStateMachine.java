@@ -45,22 +45,13 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * Declares a query, which remote callers and {@link TypedReplica#query} can then ask for. Call it in the
      * constructor.
      *
-     * @param handler reads the state, by the rules of {@link Replica#read}, and changes nothing. A remote caller gets
-     *     what it throws as a {@link CommandFailedException}
+     * @param handler reads the state, by the rules of {@link Replica#read}, and changes nothing. A caller gets what it
+     *     throws as a {@link CommandFailedException}
      * @throws IllegalArgumentException if a query with this name is declared already
      */
     protected final <A extends @Nullable Object, V> void declareQuery(
             NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
         queries.add(query, handler);
-    }
-
-    /**
-     * Runs the handler of a declared query. Call it within {@link Replica#read}.
-     *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if it is not declared
-     */
-    public final <A extends @Nullable Object, V> V answerQuery(NamedQuery<A, V> query, A argument) {
-        return queries.answer(query, argument);
     }
 
     /**
@@ -113,7 +104,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      *
      * @throws RuntimeException if the codec fails
      */
-    public final Bytes encodeCommand(C command) {
+    public Bytes encodeCommand(C command) {
         return commands.encode(command);
     }
 
@@ -149,7 +140,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * @throws IllegalStateException if the command was applied, but the codec failed on its result, or that exceeds
      *     both 32 MiB and an eighth of the heap
      */
-    public final R decodeResult(Bytes result) {
+    public R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
     }
 

@@ -35,21 +35,6 @@ final class DeclaredQueries {
         }
     }
 
-    // The cast is safe: the handler was added with this very query.
-    @SuppressWarnings("unchecked")
-    <A extends @Nullable Object, V> V answer(NamedQuery<A, V> query, A argument) {
-        Declared<?, ?> found = find(query.name());
-        if (!found.query.equals(query)) {
-            throw new ConsensusError.Invalid("the state machine has declared another query as '" + query + "'")
-                    .asException();
-        }
-        try {
-            return ((Declared<A, V>) found).handler.apply(argument);
-        } catch (Exception e) {
-            throw ThrownExceptions.unchecked(e);
-        }
-    }
-
     Supplier<EncodedResult> bind(String name, Bytes argument) {
         return find(name).bind(argument);
     }

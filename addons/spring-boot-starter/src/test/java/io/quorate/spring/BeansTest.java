@@ -175,7 +175,8 @@ class BeansTest {
         });
         node.run(context -> {
             Replica opened = context.getBean(ReplicaNode.class).replica(7).orElseThrow();
-            assertThat(new Sum().decodeResult(join(opened.submit(Codec.LONG.encode(1L)))))
+            Sum proxy = (Sum) context.getBean(GroupStateMachines.class).of(7);
+            assertThat(proxy.decodeResult(join(opened.submit(proxy.encodeCommand(1L)))))
                     .isEqualTo(6);
             assertThat(context.getBean(Replicas.class).health().details())
                     .containsEntry("transport", "thrift")
