@@ -141,7 +141,8 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
                 .filter(part -> part.key().equals(key))
                 .flatMap(part -> Stream.ofNullable(MODULES.get(part.prefix() + word)))
                 .findFirst()
-                .map(module -> "; " + dependency(module))
+                .map(module ->
+                        "; " + dependency(module) + ", or merge the files in META-INF/services if a fat jar has it")
                 .or(() -> Similar.among(words, word).map(near -> "; did you mean " + near + "?"))
                 .orElse("");
     }

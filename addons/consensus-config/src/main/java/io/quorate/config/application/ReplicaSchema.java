@@ -2,10 +2,12 @@ package io.quorate.config.application;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Provider;
 import io.quorate.config.reader.BackupTable;
 import io.quorate.config.reader.Part;
 import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.config.reader.TransportChangeTable;
+import io.quorate.support.UsualProvider;
 import java.util.List;
 
 /** All keys of an application's config, as far as the modules on the class path bring them. */
@@ -30,9 +32,8 @@ public final class ReplicaSchema extends ApplicationSchema {
         }
     }
 
-    /** The only provider of a part, or else {@code name}. */
+    /** The provider that a builder would take by itself, or else {@code name}. */
     private String usual(Part part, String name) {
-        List<String> names = providers(part).names();
-        return names.size() == 1 ? names.getFirst() : name;
+        return UsualProvider.among(providers(part)).map(Provider::name).orElse(name);
     }
 }

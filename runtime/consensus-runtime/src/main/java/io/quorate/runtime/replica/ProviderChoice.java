@@ -5,9 +5,9 @@ import io.quorate.api.Provider;
 import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.TransportProvider;
-import java.util.List;
+import io.quorate.support.UsualProvider;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A provider's name and settings. A null name selects the only available provider. */
@@ -24,15 +24,9 @@ record ProviderChoice(@Nullable String name, Map<String, String> settings) {
     }
 
     private static <P extends Provider> P only(String kind, Providers<P> providers) {
-        if (providers.all().size() == 1) {
-            return providers.all().get(0);
-        }
-        // A test's class path may add the in-memory transport to the application's own.
-        List<P> usual = providers.all().stream()
-                .filter(each -> !(each instanceof TransportProvider transport) || transport.crossesProcesses())
-                .toList();
-        if (usual.size() == 1) {
-            return usual.getFirst();
+        Optional<P> usual = UsualProvider.among(providers);
+        if (usual.isPresent()) {
+            return usual.get();
         }
         throw new ConsensusError.Invalid(
                         providers.all().isEmpty()
