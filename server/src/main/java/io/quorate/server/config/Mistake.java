@@ -12,6 +12,7 @@ import java.util.List;
  */
 public record Mistake(String origin, String key, String problem) {
 
+    /** The mistakes that the shared reader has found. Internal. */
     public static List<Mistake> of(List<ConfigError> errors) {
         return errors.stream()
                 .map(error -> new Mistake(error.origin(), error.key(), error.problem()))

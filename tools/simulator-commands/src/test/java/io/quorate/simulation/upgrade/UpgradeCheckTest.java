@@ -391,7 +391,8 @@ class UpgradeCheckTest {
     @Test
     void aNewFieldThatOldCommandsChangeIsFoundUnlessAViewLeavesItOut() {
         class Counting extends NewShop {
-            @SuppressWarnings("UnusedVariable") // The check reads it.
+            // The check reads it.
+            @SuppressWarnings("UnusedVariable")
             int orders;
 
             @Override
