@@ -13,7 +13,7 @@
 
   <artifactId>quorate-shaded</artifactId>
   <name>Quorate with relocated libraries</name>
-  <description>The API, both engines, both network transports, the admin port, the remote client, backups and the reader of configs in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
+  <description>The API, both engines, both network transports, the admin port, the remote client, backups, the reader of configs and the codecs of records in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
 
   <properties>
     <test.forks>1</test.forks>
@@ -59,6 +59,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-config</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>codec-records</artifactId>
       <optional>true</optional>
     </dependency>
 
@@ -354,6 +359,7 @@
               <sourceFileIncludes>
                 <include>io/quorate/api/*.java</include>
                 <include>io/quorate/client/*.java</include>
+                <include>io/quorate/codec/records/*.java</include>
                 <include>io/quorate/config/*.java</include>
               </sourceFileIncludes>
             </configuration>
