@@ -85,7 +85,6 @@
     <module>tools/simulator-commands</module>
     <module>tools/microbench</module>
     <module>packaging/distribution</module>
-    <module>examples/locks</module>
     <module>testing/race-tests</module>
     <module>testing/fuzz-tests</module>
     <module>it-tests</module>
@@ -1280,6 +1279,8 @@
                 <include>io/quorate/group/v1/*.java</include>
                 <include>io/quorate/api/*.java</include>
                 <include>io/quorate/bench/*.java</include>
+                <include>io/quorate/codec/records/*.java</include>
+                <include>io/quorate/config/*.java</include>
                 <include>io/quorate/kv/*.java</include>
                 <include>io/quorate/client/*.java</include>
                 <include>io/quorate/kv/client/*.java</include>
@@ -1295,6 +1296,7 @@
                 <include>io/quorate/spring/*.java</include>
                 <include>io/quorate/store/rocksdb/*.java</include>
                 <include>io/quorate/store/sqlite/*.java</include>
+                <include>io/quorate/testgroup/*.java</include>
                 <include>io/quorate/testkit/client/*.java</include>
                 <include>io/quorate/testkit/engine/*.java</include>
                 <include>io/quorate/testkit/kv/*.java</include>

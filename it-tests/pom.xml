@@ -174,16 +174,19 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>example-locks</artifactId>
-      <version>${revision}</version>
+      <artifactId>consensus-config</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Its log; the server has another. -->
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-simple</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <!-- These two must be built before the tests build the examples. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>codec-records</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>test-group</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -343,6 +346,22 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- OutsideIT builds the shop offline. Its log cannot be a dependency beside the server's. -->
+            <id>log-of-the-shop</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>get</goal>
+            </goals>
+            <configuration>
+              <artifact>org.slf4j:slf4j-simple:${slf4j.version}</artifact>
+            </configuration>
           </execution>
         </executions>
       </plugin>

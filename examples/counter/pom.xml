@@ -55,6 +55,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>test-group</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-admin</artifactId>
       <scope>test</scope>
     </dependency>

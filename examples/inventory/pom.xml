@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>transport-inmemory</artifactId>
+      <artifactId>test-group</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -26,7 +26,7 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-api</artifactId>
+      <artifactId>consensus-config</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that keep engines, transports, stores and the server from knowing each other. */
 class ArchitectureTest {
-    private static final long API_LINES_MAX = 10_400;
+    private static final long API_LINES_MAX = 10_450;
 
     private static final Map<String, Path> MODULES = Checkout.modules();
 
@@ -129,8 +129,7 @@ class ArchitectureTest {
                         "server",
                         "it-tests",
                         "cli");
-        assertThat(byFolder)
-                .containsOnlyKeys("", "addons", "examples", "kv-protocols", "packaging", "runtime", "testing", "tools");
+        assertThat(byFolder).containsOnlyKeys("", "addons", "kv-protocols", "packaging", "runtime", "testing", "tools");
     }
 
     /** The names in the packages of some modules. */
@@ -159,6 +158,8 @@ class ArchitectureTest {
                         "io.quorate.backup..",
                         "io.quorate.calls",
                         "io.quorate.client..",
+                        "io.quorate.codec..",
+                        "io.quorate.config..",
                         "io.quorate.micrometer..",
                         "io.quorate.spring.."),
                 matching(".*CompletableFuture#(orTimeout|completeOnTimeout|delayedExecutor)"));
@@ -355,13 +356,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void examplesKnowTheApiAlone() {
-        forbid(
-                in("io.quorate.examples.."),
-                outside("io.quorate.examples..", "io.quorate.api..", "java..", "org.jspecify.."));
-    }
-
-    @Test
     void benchmarkNamesNoEngineTransportOrStore() {
         forbid(
                 in("io.quorate.bench.."),
@@ -371,6 +365,7 @@ class ArchitectureTest {
                         "io.quorate.support..",
                         "io.quorate.process..",
                         "io.quorate.cli..",
+                        "io.quorate.config.reader",
                         "io.quorate.server.config..",
                         "io.quorate.server.node..",
                         "io.quorate.admin.status..",

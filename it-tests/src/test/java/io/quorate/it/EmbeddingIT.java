@@ -1,30 +1,44 @@
 package io.quorate.it;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example of an application that embeds an engine: it runs on any engine and transport on its class path. */
+/** An application that names no engine and no transport runs on those of its class path. */
 @Timeout(900)
 @Tag("slow")
 class EmbeddingIT {
+
+    private static final String PROGRAM = """
+            package com.example.counter;
+            import io.quorate.api.*;
+            class Main {
+                static void main(String[] args) {
+                    var counter = new Counter();
+                    var folder = java.nio.file.Path.of(args[0]);
+                    var limits = SubmitLimits.DEFAULT.withTimeout(java.time.Duration.ofMinutes(2));
+                    var builder = Replica.builder(NodeId.of(1), Member.voters(args[1]), folder, counter);
+                    try (Replica replica = builder.limits(limits).start()) {
+                        IO.println("sum " + replica.typed(counter).submit(5L).toCompletableFuture().join());
+                    }
+                }
+            }
+            """;
 
     @TempDir
     Path directory;
@@ -33,41 +47,36 @@ class EmbeddingIT {
     @CsvSource({"raft,grpc", "paxos,thrift"})
     void theClassPathChoosesEngineAndTransport(String engine, String transport)
             throws IOException, InterruptedException {
-        String output =
-                locks(engine, transport, "lock printer alice\nlock printer bob\nunlock printer alice\nwho printer\n");
-        List<String> lines =
-                output.lines().filter(line -> !line.startsWith("SLF4J")).toList();
-        assertThat(lines).hasSize(5);
-        assertThat(lines.get(0)).isEqualTo("node 1 leads");
-        assertThat(lines.get(1)).startsWith("printer is held by alice, token ");
-        assertThat(lines.get(2)).isEqualTo(lines.get(1));
-        assertThat(lines.subList(3, 5)).containsOnly("printer is free");
+        compile(classPath(engine, transport));
 
-        assertThat(locks(engine, transport, "lock printer bob\n"))
-                .as("in the folder it left")
-                .contains("printer is held by bob");
+        assertThat(count(engine, transport)).contains("sum 5");
+        assertThat(count(engine, transport)).as("in the folder it left").contains("sum 10");
         String other = engine.equals("raft") ? "paxos" : "raft";
-        assertThat(locks(other, transport, "who printer\n"))
+        assertThat(count(other, transport))
                 .as("with another engine")
                 .contains("wrong engine")
                 .contains(engine);
     }
 
-    private String locks(String engine, String transport, String input) throws IOException, InterruptedException {
+    private void compile(String classPath) throws IOException {
+        Path main = Files.writeString(directory.resolve("Main.java"), PROGRAM);
+        Path counter = Quorate.root().resolve("examples/counter/src/main/java/com/example/counter/Counter.java");
+        String[] arguments = {"-proc:none", "-cp", classPath, "-d", "" + directory, "" + main, "" + counter};
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
+    }
+
+    private String count(String engine, String transport) throws IOException, InterruptedException {
         Path output = Files.createTempFile(directory, "out", ".txt");
         Process process = new ProcessBuilder(OutsideProjects.java(
                         "-cp",
                         classPath(engine, transport),
-                        "io.quorate.examples.locks.LocksMain",
-                        "1",
+                        "com.example.counter.Main",
                         directory.resolve("data").toString(),
                         "localhost:" + UnusedPorts.find(1).get(0)))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(UTF_8));
-        }
         if (!process.waitFor(180, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new AssertionError("it did not end: " + Files.readString(output));
@@ -75,8 +84,8 @@ class EmbeddingIT {
         return Files.readString(output);
     }
 
-    /** The example, the libraries of the server, and the modules that the example needs. */
-    private static String classPath(String engine, String transport) throws IOException {
+    /** The program, the libraries of the server, and the modules that the program needs. */
+    private String classPath(String engine, String transport) throws IOException {
         Set<String> ours = Set.of(
                 "consensus-api",
                 "consensus-support",
@@ -86,15 +95,11 @@ class EmbeddingIT {
                 "consensus-" + engine,
                 "transport-net",
                 "transport-" + transport);
-        Path root = Quorate.root();
-        try (Stream<Path> jars = Files.list(root.resolve("cli/target/quorate/lib"))) {
+        try (Stream<Path> jars = Files.list(Quorate.root().resolve("cli/target/quorate/lib"))) {
             return jars.map(Path::toString)
                     .filter(jar -> !jar.contains("logback"))
                     .filter(jar -> isForeign(jar) || ours.contains(module(jar)))
-                    .collect(Collectors.joining(
-                            File.pathSeparator,
-                            root.resolve("examples/locks/target/classes") + File.pathSeparator,
-                            ""));
+                    .collect(Collectors.joining(File.pathSeparator, directory + File.pathSeparator, ""));
         }
     }
 

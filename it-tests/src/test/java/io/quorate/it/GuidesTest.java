@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class GuidesTest {
 
-    private static final Pattern CODE =
-            Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml)\\n(.*?)^```\\n");
+    private static final Pattern CODE = Pattern.compile(
+            "(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml|(?<=-->\\n```)toml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED = Pattern.compile(
-            "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)"
+            "examples/\\w+/(pom\\.xml|\\w+\\.toml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)"
                     + "|addons/consensus-config/src/test/java/.+\\.java");
 
     private static List<Path> guides() throws IOException {

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandParser;
+import io.quorate.cli.local.ApplicationFile;
+import io.quorate.config.ReplicaConfig;
+import io.quorate.config.application.ReplicaReading;
+import io.quorate.config.application.ReplicaSchema;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.protocol.KvToken;
@@ -191,14 +195,18 @@ class ManualTest {
 
     @Test
     void everyVariableAndSettingExists() throws IOException {
-        Set<String> settings = new ConfigReader().settings().keySet();
+        Set<String> ofServer = new ConfigReader().settings().keySet();
+        Set<String> ofBoth = new TreeSet<>(ofServer);
+        ofBoth.addAll(new ReplicaSchema().settings().keySet());
         String variables = manual
                 + Files.readString(Quorate.root().resolve("quorate"))
                 + Files.readString(Quorate.root().resolve("packaging/distribution/src/bin/quorate"));
-        Set<String> known = new TreeSet<>();
-        VARIABLE.matcher(variables).results().forEach(variable -> known.add(variable.group()));
-        settings.forEach(setting -> known.add(ConfigReader.environmentName(setting)));
+        Set<String> ofCommands =
+                VARIABLE.matcher(variables).results().map(MatchResult::group).collect(Collectors.toSet());
         for (ManualPage page : pages) {
+            Set<String> settings = page.name().matches("docs/(server|reference)/.+") ? ofServer : ofBoth;
+            Set<String> known = new TreeSet<>(ofCommands);
+            settings.forEach(setting -> known.add(ConfigReader.environmentName(setting)));
             VARIABLE.matcher(page.text())
                     .results()
                     .forEach(name -> assertThat(known).as(page.name()).contains(name.group()));
@@ -221,7 +229,8 @@ class ManualTest {
     void everyPieceOfAConfigIsSound() throws IOException {
         String whole = Files.readString(Quorate.root().resolve("examples/cluster.toml"));
         int members = whole.indexOf("[consensus]");
-        for (ManualPage page : pages) {
+        for (ManualPage page :
+                pages.stream().filter(page -> !isForApplications(page)).toList()) {
             for (ManualPage.Block block : page.ofKind("toml")) {
                 Path file = directory.resolve("quorate.toml");
                 Files.writeString(file, whole.substring(0, members) + block.code() + whole.substring(members));
@@ -230,6 +239,27 @@ class ManualTest {
                         .isEmpty();
             }
         }
+    }
+
+    /** A piece without members is a part of a config that has three. */
+    @Test
+    void everyPieceOfAnApplicationsConfigIsSound() throws IOException {
+        String members = "cluster.members = ['localhost:7101', 'localhost:7102', 'localhost:7103']\n";
+        List<ManualPage.Block> blocks = pagesOfProject.stream()
+                .filter(ManualTest::isForApplications)
+                .flatMap(page -> page.ofKind("toml").stream())
+                .toList();
+        assertThat(blocks).isNotEmpty();
+        for (ManualPage.Block block : blocks) {
+            String code = block.code().contains("members") ? block.code() : members + block.code();
+            ReplicaReading reading = ApplicationFile.read(Files.writeString(directory.resolve("shop.toml"), code));
+            reading.checkAllNodes();
+            assertThat(reading.mistakes()).as("" + block).isEmpty();
+        }
+    }
+
+    private static boolean isForApplications(ManualPage page) {
+        return page.name().matches("README\\.md|docs/library/.+");
     }
 
     @Test
@@ -263,7 +293,7 @@ class ManualTest {
                         KvToken.class,
                         ProtocolCore.class,
                         ConfigReader.class,
-                        StatusReply.class,
+                        ReplicaConfig.class,
                         StatusReply.class,
                         StatusReply.class.getSuperclass())
                 .map(type ->
@@ -276,6 +306,7 @@ class ManualTest {
         String type = (piece.contains("Input<M>") ? "interface " : "class ") + name + "<M>";
         String imports = Stream.of(
                         "io.quorate.api",
+                        "io.quorate.config",
                         "io.quorate.kv",
                         "io.quorate.kv.client",
                         "io.quorate.kv.protocol",

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.quorate.process.UnusedPorts;
+import io.quorate.testing.Checkout;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,10 +34,9 @@ class OutsideIT {
             "inventory",
             "orders",
             "program",
-            "seats",
             "shards",
+            "shop",
             "signups",
-            "stock",
             "store",
             "transfers",
             "transport");
@@ -55,8 +56,46 @@ class OutsideIT {
         assertThat(built).contains("BUILD SUCCESS");
         assertThat(testsRun(built)).as(built).hasSizeGreaterThan(3).doesNotContain(0);
         assertThat(counted("5\n7\n")).contains("node 1 leads").contains("\n12\n");
+        assertCounterBringsOnlyItsOwnParts();
+        assertShopSellsOnTheOtherEngineAndTransport();
         assertEngineRunsInSimAndCompare();
         assumingThat(NetworkNamespace.isAvailable(), this::assertCounterStartsBeyondLoopback);
+    }
+
+    private void assertCounterBringsOnlyItsOwnParts() {
+        assertThat(List.of(
+                        directory.resolve("counter/target/dependency").toFile().list()))
+                .map(jar -> jar.replaceFirst("-[0-9].*", ""))
+                .filteredOn(Checkout.modules()::containsKey)
+                .containsExactlyInAnyOrder(
+                        "consensus-api",
+                        "consensus-support",
+                        "consensus-host",
+                        "consensus-storage",
+                        "consensus-runtime",
+                        "consensus-paxos",
+                        "transport-net",
+                        "transport-thrift");
+    }
+
+    private void assertShopSellsOnTheOtherEngineAndTransport() throws IOException, InterruptedException {
+        Path shop = directory.resolve("shop");
+        List<Integer> ports = UnusedPorts.find(2);
+        String java = ("-cp target/classes:target/dependency/* -Dquorate.cluster.members=localhost:%d"
+                        + " -Dquorate.client_port.listen=localhost:%d -Dquorate.admin.listen= -Dquorate.client.timeout=2m"
+                        + " -Dquorate.consensus.engine=paxos -Dquorate.consensus.transport=thrift com.example.shop.")
+                .formatted(ports.get(0), ports.get(1));
+        Process replica = new ProcessBuilder(OutsideProjects.java((java + "ShopReplica").split(" ", -1)))
+                .directory(shop.toFile())
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.INHERIT)
+                .start();
+        try {
+            List<String> client = OutsideProjects.java((java + "ShopClient order-1 A1 ann").split(" ", -1));
+            assertThat(OutsideProjects.run(shop, "", client)).contains("Ticket[seat=A1, customer=ann, guest=null]");
+        } finally {
+            replica.destroyForcibly().waitFor();
+        }
     }
 
     private void assertEngineRunsInSimAndCompare() throws IOException, InterruptedException {
@@ -90,7 +129,7 @@ class OutsideIT {
         command.add("-DincludeScope=runtime");
         command.add("-Dquorate.kv.operations=2000");
         if (!Boolean.getBoolean("quorate.soak")) {
-            // The seats run the same check, in fewer worlds.
+            // The shop runs the same check, in fewer worlds.
             command.add("-Dtest=*Test,!CounterTest#isDeterministicAndItsSnapshotsAreComplete");
             command.add("-Dsurefire.failIfNoSpecifiedTests=false");
         }

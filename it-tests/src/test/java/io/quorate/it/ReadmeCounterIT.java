@@ -26,18 +26,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's counter, with its own addresses and settings, in each usual packaging. */
+/** The README's counter, with its own config file, in each usual packaging. */
 @Timeout(600)
 @Tag("slow")
 class ReadmeCounterIT {
 
-    private static final String JARS =
-            "consensus-(api|support|host|storage|runtime|raft)|transport-(net|grpc)|grpc|netty|guava|failureaccess|gson"
-                    + "|perfmark|proto-google|protobuf|zstd|slf4j-api|jspecify";
+    private static final String SHARED = "consensus-(api|support|host|storage|runtime|config)|transport-net|tomlj"
+            + "|protobuf|zstd|slf4j-api|jspecify";
+
+    private static final String RAFT_AND_GRPC =
+            SHARED + "|consensus-raft|transport-grpc|grpc|netty|guava|failureaccess|gson|perfmark|proto-google";
+
+    private static final String PAXOS_AND_THRIFT = SHARED + "|consensus-paxos|transport-thrift|libthrift";
 
     private static final String PROGRAM = """
             package app;
             import io.quorate.api.*;
+            import io.quorate.config.*;
             import java.io.*;
             import java.nio.file.*;
             import java.time.*;
@@ -63,66 +68,71 @@ class ReadmeCounterIT {
     }
 
     @Test
-    void countsWithoutTls() throws IOException {
-        assertCounts(snippet(0));
+    void countsWithTheOtherEngineAndTransport() throws IOException {
+        String other = config(0).replaceAll("= \"\\w+\" +# or ", "= ");
+        assertThat(other).contains("= \"paxos\"", "= \"thrift\"");
+
+        assertCounts(other, PAXOS_AND_THRIFT);
     }
 
     @Test
-    void countsWithTls() throws IOException, InterruptedException {
+    void countsOnThreeMachinesWithTls() throws IOException, InterruptedException {
         String init = firstMatch("`quorate (init [^`]+)`", readme.text());
         Quorate.Result keys = Quorate.run(directory, init.split(" ", -1));
         assertThat(keys.exit()).as(keys.err()).isZero();
 
-        assertCounts(snippet(0).replace(firstMatch("(var network = .*)", snippet(0)), snippet(1)));
+        assertCounts(config(1), RAFT_AND_GRPC);
     }
 
     @Test
     void fatJarThatHidesATransportNamesTheCause() throws IOException {
-        String path = compile(snippet(0)) + fatJar(jars(JARS + "|transport-thrift|libthrift"));
+        String path = compile() + fatJar(jars(RAFT_AND_GRPC + "|transport-thrift|libthrift"));
         try (NetworkNamespace network = new NetworkNamespace(directory)) {
-            assertThat(network.awaitOutput(start(network, 1, "-cp", path, "app.Main"), "META-INF/services"))
-                    .contains("unknown transport 'grpc'");
+            Process replica = start(network, 1, config(0), "-cp", path, "app.Main");
+            assertThat(network.awaitOutput(replica, "META-INF/services")).contains("'grpc' is unknown");
         }
     }
 
     /** One replica runs on the class path, one on the module path, and one from a fat jar. */
-    private void assertCounts(String snippet) throws IOException {
-        String classes = compile(snippet);
-        String path = classes + String.join(File.pathSeparator, jars(JARS));
-        String fat = classes + fatJar(jars(JARS));
+    private void assertCounts(String config, String jars) throws IOException {
+        String classes = compile();
+        String path = classes + String.join(File.pathSeparator, jars(jars));
+        String fat = classes + fatJar(jars(jars));
         try (NetworkNamespace network = new NetworkNamespace(directory)) {
             List<Process> replicas = List.of(
-                    start(network, 1, "-p", path, "--module=app/app.Main"),
-                    start(network, 2, "-cp", fat, "app.Main"),
-                    start(network, 3, "-cp", path, "app.Main"));
+                    start(network, 1, config, "-p", path, "--module=app/app.Main"),
+                    start(network, 2, config, "-cp", fat, "app.Main"),
+                    start(network, 3, config, "-cp", path, "app.Main"));
             assertThat(replicas)
                     .map(replica -> firstMatch("sum (\\d+)", network.awaitOutput(replica, "sum ")))
                     .containsExactlyInAnyOrder("5", "10", "15");
         }
     }
 
-    private Process start(NetworkNamespace network, int id, String option, String path, String main)
-            throws IOException {
+    private Process start(NetworkNamespace network, int id, String config, String... arguments) throws IOException {
         Path machine = Files.createDirectory(directory.resolve("host" + id));
-        Files.createSymbolicLink(machine.resolve("keys"), directory.resolve("keys"));
-        return network.java(machine, Map.of(), option, path, main, "" + id);
+        Files.writeString(machine.resolve("counter.toml"), config);
+        Files.createSymbolicLink(machine.resolve("tls"), directory.resolve("keys/tls"));
+        return network.java(machine, Map.of("QUORATE_NODE", "" + id), arguments);
     }
 
-    private String snippet(int index) {
-        return readme.ofKind("java").get(index).code();
+    private String config(int index) {
+        return readme.ofKind("toml").get(index).code();
     }
 
-    /** Compiles a module that takes its ID as an argument, and returns the start of a path. */
-    private String compile(String snippet) throws IOException {
-        String body = snippet.replace("parse(\"1\")", "parse(args[0])")
+    /** Compiles the counter as a module, and returns the start of a path. */
+    private String compile() throws IOException {
+        String body = readme.ofKind("java")
+                .getFirst()
+                .code()
                 // On a loaded machine, the others may start later than a command waits.
                 .replace("long sum", "replica.awaitLeader(Duration.ofMinutes(2)); long sum");
         Path main = Files.writeString(directory.resolve("Main.java"), PROGRAM.replace("%s", body));
         Path module =
-                Files.writeString(directory.resolve("module-info.java"), "module app { requires io.quorate.api; }");
+                Files.writeString(directory.resolve("module-info.java"), "module app { requires io.quorate.config; }");
         String classes = directory.resolve("classes").toString();
-        String api = String.join(File.pathSeparator, jars("consensus-api|jspecify"));
-        String[] arguments = {"-proc:none", "-p", api, "-d", classes, "" + module, "" + main};
+        String modules = String.join(File.pathSeparator, jars(SHARED));
+        String[] arguments = {"-proc:none", "-p", modules, "-d", classes, "" + module, "" + main};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();
         return classes + File.pathSeparator;

@@ -32,8 +32,8 @@ final class ShownApi {
                        | examples/[^/]+/src/.*\\.(java|kt)\
                     """);
 
-    /** The guides name these only as a logger, a line of a stack trace, and a key in JSON. */
-    private static final Set<String> NO_TYPES = Set.of("EventLog", "StateLock", "Version");
+    /** The guides name these only as a logger, a line of a stack trace, a key in JSON, and a type of the JDK. */
+    private static final Set<String> NO_TYPES = Set.of("EventLog", "StateLock", "Version", "SortedSet");
 
     private static final Pattern CODE_IN_PAGE = Pattern.compile("(?s)```.*?```|`[^`]+`");
     private static final Pattern NAME = Pattern.compile("\\w+");
@@ -127,7 +127,7 @@ final class ShownApi {
         return names;
     }
 
-    /** Leaves out the classes of the examples that are modules of the build. */
+    /** Leaves out the example that is a module in a checkout of 0.6.0. */
     private static List<Path> classFilesIn(Path classes) throws IOException {
         Path ours = classes.resolve("io/quorate");
         if (!Files.isDirectory(ours)) {

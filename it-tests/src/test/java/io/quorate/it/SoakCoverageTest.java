@@ -63,14 +63,12 @@ class SoakCoverageTest {
                 .containsExactlyInAnyOrderElementsOf(OF_KNOWN_SEEDS);
     }
 
-    /** Without those of the simulator's own checks, and of the examples. */
+    /** Without those of the simulator's own checks. */
     private static List<Path> testsOfTheProduct() throws IOException {
         List<Path> tests = new ArrayList<>();
         for (Map.Entry<String, Path> module : Checkout.modules().entrySet()) {
             Path sources = module.getValue().resolve("src/test/java");
-            if (Files.isDirectory(sources)
-                    && !module.getKey().equals("simulator")
-                    && !sources.startsWith(Checkout.root().resolve("examples"))) {
+            if (Files.isDirectory(sources) && !module.getKey().equals("simulator")) {
                 try (Stream<Path> files = Files.walk(sources)) {
                     files.filter(file -> file.toString().matches(".*(?<!Check|SoakCoverage)Test\\.java"))
                             .forEach(tests::add);

@@ -7,12 +7,14 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedReplica;
+import io.quorate.testgroup.TestGroup;
 import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three replicas in one process, over real connections and on real disks. */
 @Timeout(120)
 class CounterTest {
 
@@ -42,32 +43,20 @@ class CounterTest {
     }
 
     @Test
-    void countsOnWithoutItsLeader() throws Exception {
-        List<Member> members = Member.voters(freeAddress(), freeAddress(), freeAddress());
-        for (Member member : members) {
-            Counter counter = new Counter();
-            counters.put(member.id(), counter);
-            replicas.put(
-                    member.id(),
-                    Replica.builder(
-                                    member.id(),
-                                    members,
-                                    folder.resolve("node-" + member.id()),
-                                    counter)
-                            .engine("paxos")
-                            .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
-                            .start());
-        }
-        for (int i = 0; i < 100; i++) {
-            add(1);
-        }
-        replicas.remove(leader()).close();
-        add(10);
-        for (NodeId id : replicas.keySet()) {
-            assertEquals(110, valueAt(id));
+    void aResettableCounterLoadsBothFormsOfItsSnapshot() {
+        try (var group = TestGroup.of(ResettableCounter::new).engine("paxos").size(1)) {
+            List<Long> results = new ArrayList<>();
+            for (String command : List.of("5", "7", "reset", "reset")) {
+                results.add(group.client().submit(command).toCompletableFuture().join());
+                NodeId node = group.leader();
+                group.snapshot(node);
+                group.restart(node);
+            }
+            assertEquals(List.of(5L, 12L, 1L, 2L), results);
         }
     }
 
+    /** Three replicas in one process, over real connections and on real disks. */
     @Test
     void countsOnWithAnotherEngine() throws Exception {
         List<Member> members = Member.voters(freeAddress(), freeAddress(), freeAddress());
@@ -101,18 +90,6 @@ class CounterTest {
         long sum = typed.submit(key, number).toCompletableFuture().join();
         long again = typed.submit(key, number).toCompletableFuture().join();
         assertEquals(sum, again);
-    }
-
-    private NodeId leader() throws InterruptedException {
-        while (true) {
-            for (Replica replica : replicas.values()) {
-                NodeId leader = replica.awaitLeader(Duration.ofSeconds(60));
-                if (replicas.containsKey(leader)) {
-                    return leader;
-                }
-            }
-            Thread.sleep(10);
-        }
     }
 
     private long valueAt(NodeId id) {

@@ -3,33 +3,23 @@ package com.example.signups;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.config.ReplicaConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/**
- * One replica, which signs up each address that is typed. The arguments are its ID, its folder, and
- * the addresses of the members. The line {@code add ID ADDRESS} adds a member.
- */
+/** One replica, which signs up each address that is typed, or adds a member at {@code add ID ADDRESS}. */
 public final class SignupsMain {
 
     private SignupsMain() {}
 
     public static void main(String[] args) throws IOException {
-        NodeId id = NodeId.parse(args[0]);
-        Path folder = Path.of(args[1]);
-        List<Member> members = Member.voters(Arrays.copyOfRange(args, 2, args.length));
-        try (Signups signups = new Signups(folder.resolve("users.db"));
-                Replica replica =
-                        Replica.builder(id, members, folder.resolve("log"), signups)
-                                .transport("thrift", Map.of("insecure", "true")) // no TLS
-                                .start()) {
+        ReplicaConfig config = ReplicaConfig.load(Path.of("signups.toml"));
+        try (Signups signups = new Signups(config.stateFolder().resolve("users.db"));
+                Replica replica = config.replica(signups).start()) {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                     .lines()
                     .map(line -> answer(line, replica, signups).toCompletableFuture())
