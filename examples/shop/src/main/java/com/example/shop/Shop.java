@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Seats that are held for 15 minutes, and then sold or free again. */
@@ -26,7 +26,7 @@ final class Shop extends TypedStateMachine<ShopCommand<?>, Object> {
             NamedQuery.of("tickets", Codec.STRING, RecordCodec.listOf(Ticket.class));
 
     /** The customer of each seat that is held, and the ticket of each seat that is sold. */
-    record State(Map<String, String> holds, Map<String, Ticket> tickets) {}
+    record State(SortedMap<String, String> holds, SortedMap<String, Ticket> tickets) {}
 
     private static final SnapshotCodec<State> SNAPSHOTS = SnapshotCodec.of(State.class);
 

@@ -27,6 +27,6 @@ class ShopCheckTest {
 
     @Test
     void canBeRolledOutAndRolledBack() {
-        StateMachineCheck.upgrade(ShopV1::new, Shop::new, ShopCheckTest::draw).check(1, 1);
+        StateMachineCheck.upgrade(ShopV1::new, Shop::new, ShopV1::draw, ShopCheckTest::draw).check(1, 1);
     }
 }

@@ -9,7 +9,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Version 1 of the {@link Shop}, which has no gifts and no refunds, and calls a customer a buyer. */
@@ -23,7 +24,7 @@ final class ShopV1 extends TypedStateMachine<ShopV1.ShopCommand<?>, Object> {
 
     record Ticket(String seat, String buyer) {}
 
-    record State(Map<String, String> holds, Map<String, Ticket> tickets) {}
+    record State(SortedMap<String, String> holds, SortedMap<String, Ticket> tickets) {}
 
     private static final RecordCodec<ShopCommand<?>> COMMANDS = RecordCodec.of(ShopCommand.class);
     private static final SnapshotCodec<State> SNAPSHOTS = SnapshotCodec.of(State.class);
@@ -32,6 +33,12 @@ final class ShopV1 extends TypedStateMachine<ShopV1.ShopCommand<?>, Object> {
 
     ShopV1() {
         super(COMMANDS, COMMANDS.results());
+    }
+
+    static ShopCommand<?> draw(Random random) {
+        String seat = "A" + random.nextInt(1, 10);
+        String customer = random.nextBoolean() ? "ann" : "bob";
+        return random.nextBoolean() ? new Hold(seat, customer) : new Buy(seat, customer);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -92,7 +93,7 @@ record Keys(ValueType type, Class<?> keyClass, Class<?> declared, boolean isOfSn
     }
 
     /** No method tells it, so this reads the first key, and puts that back if it has moved. */
-    private static <K, V> boolean isInAccessOrder(LinkedHashMap<K, V> map) {
+    private static <K, V> boolean isInAccessOrder(SequencedMap<K, V> map) {
         if (map.size() < 2) {
             return false;
         }
