@@ -54,7 +54,7 @@
       <excludes>
         <exclude>**/target/**</exclude>
         <exclude>deploy/docker/*.tar.gz</exclude>
-        <exclude>examples/data/**</exclude>
+        <exclude>examples/**/data/**</exclude>
       </excludes>
     </fileSet>
   </fileSets>
