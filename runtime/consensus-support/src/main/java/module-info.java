@@ -68,6 +68,7 @@ module io.quorate.support {
             io.quorate.admin.protocol,
             io.quorate.backup.s3store,
             io.quorate.client,
+            io.quorate.config,
             io.quorate.kv.protocol,
             io.quorate.transport.grpc,
             io.quorate.transport.net,

@@ -21,13 +21,27 @@ import java.util.Optional;
  */
 public final class RemoteClientBuilder {
 
+    /**
+     * The default limit of calls in {@link #pendingMax}. Internal.
+     *
+     * @hidden
+     */
+    public static final int PENDING_CALLS_DEFAULT = 100_000;
+
+    /**
+     * The default limit of bytes in {@link #pendingMax}. Internal.
+     *
+     * @hidden
+     */
+    public static final long PENDING_BYTES_DEFAULT = 64 << 20;
+
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
     private final List<String> endpoints;
     private Duration timeout = SubmitLimits.DEFAULT.timeout();
     private String cluster = "";
-    private int callsMax = 100_000;
-    private long bytesMax = 64 << 20;
+    private int callsMax = PENDING_CALLS_DEFAULT;
+    private long bytesMax = PENDING_BYTES_DEFAULT;
     private Optional<TlsFiles> tls = Optional.empty();
     private Optional<Reloadable<String>> token = Optional.empty();
     private boolean allowsPlainTokens;

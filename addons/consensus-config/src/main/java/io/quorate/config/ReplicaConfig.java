@@ -66,10 +66,12 @@ public final class ReplicaConfig {
      * The folder for the state machine's own files, such as its database, which this call creates if it is missing. It
      * is {@code node-ID/state} in {@code server.data_dir}, and the replica never touches it.
      *
-     * @throws ConsensusException with {@link ConsensusError.StorageFailed} if it cannot be created
+     * @throws ConsensusException with {@link ConsensusError.StorageFailed} if it cannot be created; or with
+     *     {@link ConsensusError.Invalid} if the config sets {@code directory}, but no {@code server.data_dir} outside
+     *     it
      */
     public Path stateFolder() {
-        Path folder = builders.nodeFolder().resolve("state");
+        Path folder = builders.folders().state();
         try {
             DurableFiles.createDirectories(folder);
         } catch (IOException e) {
@@ -80,7 +82,7 @@ public final class ReplicaConfig {
 
     /** The folder of the log and the snapshots, which restores and recoveries take. Its files belong to the replica. */
     public Path replicaFolder() {
-        return builders.replicaFolder();
+        return builders.folders().replica();
     }
 
     /** A builder with everything that the config sets. Add listeners if you need them, and start it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.Codec;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.Transport;
@@ -136,6 +137,41 @@ class StartFromConfigTest {
     }
 
     @Test
+    void theStateIsNeitherOnAnotherDiskByDefaultNorAmongTheLogsFiles() {
+        String log = "directory=" + folder.resolve("log");
+
+        assertThatThrownBy(ReplicaConfig.load(file, log)::stateFolder).hasMessageContaining("set server.data_dir");
+        assertThatThrownBy(ReplicaConfig.load(file, log, "server.data_dir=" + folder.resolve("log"))::stateFolder)
+                .hasMessageContaining("set server.data_dir");
+        assertThat(ReplicaConfig.load(file, log, "server.data_dir=" + folder).stateFolder())
+                .isEqualTo(folder.resolve("node-1/state"));
+    }
+
+    @Test
+    void noReplicaBeginsAnewBesideTheLogThatABuilderHasLeft() throws IOException {
+        Path log = folder.resolve("data/node-1");
+        Replica.builder(NodeId.of(1), Member.voters("localhost:" + ports.get(0)), log, new Sum())
+                .engine("raft")
+                .transport("grpc", Map.of())
+                .start()
+                .close();
+        String way = folder.resolve("data/node-{node}").toString();
+
+        assertThatThrownBy(() -> ReplicaConfig.load(file)).hasMessageContaining("write directory = '" + way + "'");
+        assertThat(ReplicaConfig.load(file, "directory=" + way).replicaFolder()).isEqualTo(log);
+
+        // From the working directory, this path leads to the log. From the file's deeper folder, it does not.
+        Path here = Path.of("").toRealPath();
+        Path deep = Files.createDirectories(folder.resolve("deep/".repeat(here.getNameCount())));
+        for (String key : List.of("directory", "server.data_dir")) {
+            Path other = Files.writeString(
+                    deep.resolve("shop.toml"),
+                    "cluster.members = ['localhost:1']\n%s = '%s'".formatted(key, here.relativize(log)));
+            assertThatThrownBy(() -> ReplicaConfig.load(other)).hasMessageContaining("there is one in " + log);
+        }
+    }
+
+    @Test
     void aNodeStartsWithTheLargestCommandsAndItsBackups() {
         ReplicaConfig config = ReplicaConfig.load(
                 file,
@@ -163,6 +199,10 @@ class StartFromConfigTest {
         try (Replica replica = ReplicaConfig.load(
                         file,
                         "cluster.members=localhost:" + pair.get(0),
+                        "admin.listen=",
+                        "client_port.listen=",
+                        "tls.enabled=false",
+                        "tls.trust=" + folder.resolve("tls/ca.crt"),
                         "consensus.transport=thrift",
                         "transport_change.step=1",
                         "transport_change.to=thrift",

@@ -4,12 +4,17 @@ import io.quorate.api.NodeLimits;
 import io.quorate.api.Setting;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportLimits;
+import io.quorate.client.RemoteClientBuilder;
 import io.quorate.config.reader.ReplicaKeys;
+import io.quorate.runtime.replica.HostedReplicaRuntime;
 import io.quorate.support.DigestInterval;
 import java.time.Duration;
 import java.util.List;
 
-/** The keys that only an application's config has, apart from those of its parts and ports. */
+/**
+ * The keys that only an application's config has, apart from those of its parts and ports. A process may lack the
+ * runtime or the client, so this class takes only compile-time constants from them.
+ */
 public final class ApplicationKeys {
 
     public static final String NODE = "node";
@@ -52,9 +57,6 @@ public final class ApplicationKeys {
     static final String TOKEN_FILE = CLIENT + "token_file";
     static final String PLAIN_TOKENS = CLIENT + "allow_plain_tokens";
 
-    /** The default of {@link #QUEUE_ENVELOPES} for a node with many groups, which share one queue for each peer. */
-    static final int NODE_QUEUE_ENVELOPES = 1 << 16;
-
     private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final Duration TEN_YEARS = Duration.ofDays(3_650);
 
@@ -71,7 +73,7 @@ public final class ApplicationKeys {
                 Setting.bool(
                         TLS_ENABLED,
                         false,
-                        "Turns on TLS for the transport, the ports and the client. Unless it is set, naming one of the three files turns it on."),
+                        "Turns on TLS for the transport, the ports and the client. Required if one of the three files is named."),
                 Setting.path(TLS_CERTIFICATE, "tls/{node}.crt", "The node's certificate, PEM or DER."),
                 Setting.path(TLS_KEY, "tls/{node}.key", "Its private key, without a password."),
                 Setting.path(TLS_TRUST, "tls/ca.crt", "The authorities that sign the certificates of nodes."));
@@ -90,7 +92,7 @@ public final class ApplicationKeys {
                 Setting.text(
                         ReplicaKeys.BIND,
                         "",
-                        "The host on which the ports in the member's table listen, such as 0.0.0.0; if empty, their own hosts."),
+                        "The host on which client_address, admin_address and http_address listen, such as 0.0.0.0; if empty, their own hosts. The member's address has transport.NAME.bind."),
                 Setting.bool(
                         ReplicaKeys.INSECURE,
                         false,
@@ -135,8 +137,8 @@ public final class ApplicationKeys {
                         transport.queueEnvelopesMax(),
                         1,
                         10_000_000,
-                        "The most messages in a queue for one peer. A node with many groups has " + NODE_QUEUE_ENVELOPES
-                                + ", unless it is set."),
+                        "The most messages in a queue for one peer. A node with many groups has "
+                                + HostedReplicaRuntime.NODE_QUEUE_ENVELOPES + ", unless it is set."),
                 Setting.size(
                         QUEUE_BYTES, transport.queueBytesMax(), 1 << 10, 16L << 30, "The most bytes in that queue."),
                 Setting.size(
@@ -181,12 +183,22 @@ public final class ApplicationKeys {
                         MILLISECOND,
                         Duration.ofDays(1),
                         "How long a call may take with all its retries."),
-                Setting.number(CLIENT_CALLS, 100_000, 1, Integer.MAX_VALUE, "The most calls that have not completed."),
-                Setting.size(CLIENT_BYTES, 64 << 20, 1, 1L << 40, "The most bytes of their commands and arguments."),
+                Setting.number(
+                        CLIENT_CALLS,
+                        RemoteClientBuilder.PENDING_CALLS_DEFAULT,
+                        1,
+                        Integer.MAX_VALUE,
+                        "The most calls that have not completed."),
+                Setting.size(
+                        CLIENT_BYTES,
+                        RemoteClientBuilder.PENDING_BYTES_DEFAULT,
+                        1,
+                        1L << 40,
+                        "The most bytes of their commands and arguments."),
                 Setting.bool(
                         CLIENT_TLS,
                         false,
-                        "Uses TLS, even without [tls] or a file below; the client then trusts the authorities that Java trusts."),
+                        "Whether the client uses TLS. Unless it is set, it does if TLS is on. Without [tls] or a file below, it trusts the authorities that Java trusts."),
                 Setting.path(
                         CLIENT_TRUST,
                         "",

@@ -19,9 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * What the schemas of replicas and clients share: the members, TLS, and the advice for keys that are none of theirs.
- */
+/** What the schemas of replicas and clients share: the members, and the advice for keys that are none of theirs. */
 abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, ClientSchema {
 
     private static final String OF_THE_SERVER = "is only for the key-value server";
@@ -90,17 +88,22 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
         if (SERVER_KEY.matcher(variable).matches()) {
             return OF_THE_SERVER;
         }
-        for (Map.Entry<String, String> module : MODULES.entrySet()) {
-            if (variable.startsWith(asVariable(module.getKey() + ".")) && lacks(module.getKey())) {
-                return "needs a module: " + dependency(module.getValue());
-            }
-        }
-        return "is no setting; " + suggestion(key, known);
+        return missingModule(key).orElseGet(() -> "is no setting; " + suggestion(key, known));
+    }
+
+    @Override
+    public final Optional<String> missingModule(String key) {
+        return MODULES.entrySet().stream()
+                .filter(module -> asVariable(key).startsWith(asVariable(module.getKey() + ".")))
+                .filter(module -> lacks(module.getKey()))
+                .map(module -> "needs a module: " + dependency(module.getValue()))
+                .findFirst();
     }
 
     /** Whether a table has none of the keys that a module would bring. */
     private boolean lacks(String table) {
-        return settings().keySet().stream().noneMatch(key -> key.startsWith(table + ".") && !key.endsWith(".listen"));
+        return settings().keySet().stream()
+                .noneMatch(key -> key.startsWith(table + ".") && !key.matches(".*\\.(listen|tls)"));
     }
 
     private String suggestion(String key, Collection<String> known) {
@@ -169,26 +172,5 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
         return HostPort.findLenient(address).filter(at -> at.port() > 0).isPresent()
                 ? Optional.empty()
                 : Optional.of("must be host:port, such as localhost:7300, not '" + address + "'");
-    }
-
-    /** Whether {@code [tls]} is on. */
-    static boolean hasTls(Reading reading) {
-        return reading.isGiven(ApplicationKeys.TLS_ENABLED)
-                ? reading.isTrue(ApplicationKeys.TLS_ENABLED)
-                : !reading.givenBelow("tls.").isEmpty();
-    }
-
-    /**
-     * Makes the default files of {@code [tls]} relative to the config, and refuses empty ones, which would turn TLS
-     * off.
-     */
-    static void readTlsFiles(Reading reading) {
-        for (String key :
-                List.of(ApplicationKeys.TLS_CERTIFICATE, ApplicationKeys.TLS_KEY, ApplicationKeys.TLS_TRUST)) {
-            reading.defaultPath(key, reading.text(key));
-            if (reading.text(key).isEmpty() && hasTls(reading)) {
-                reading.mistake(key, "is empty: name a file, or set " + ApplicationKeys.TLS_ENABLED + " = false");
-            }
-        }
     }
 }

@@ -30,11 +30,14 @@ public final class ClientReading {
     /** @param sources have a {@link ClientSchema}, or a {@link ReplicaSchema}, which includes its keys */
     public ClientReading(ConfigSources sources) {
         this.reading = new Reading(sources);
-        ApplicationSchema.readTlsFiles(reading);
+        TlsTable tls = TlsTable.read(reading);
         this.endpoints = readEndpoints();
-        reading.inherit(ApplicationKeys.CLIENT_CLUSTER, ReplicaKeys.CLUSTER);
-        if (ApplicationSchema.hasTls(reading) && !isTlsOff()) {
-            reading.inherit(ApplicationKeys.CLIENT_TRUST, ApplicationKeys.TLS_TRUST);
+        if (reading.isGiven(ReplicaKeys.CLUSTER)) {
+            reading.inherit(ApplicationKeys.CLIENT_CLUSTER, ReplicaKeys.CLUSTER);
+        }
+        boolean portsUseFiles = tls.isOnFor(listsEndpoints() ? ApplicationKeys.TLS_ENABLED : Port.CLIENT.tlsKey);
+        if (portsUseFiles && !isTlsOff()) {
+            tls.lendTrust(ApplicationKeys.CLIENT);
         }
         try {
             cluster().ifPresent(ClusterId::new);
@@ -66,8 +69,7 @@ public final class ClientReading {
     }
 
     private Optional<String> cluster() {
-        boolean isNamed = reading.isGiven(ApplicationKeys.CLIENT_CLUSTER) || reading.isGiven(ReplicaKeys.CLUSTER);
-        return Optional.of(reading.text(ApplicationKeys.CLIENT_CLUSTER)).filter(name -> isNamed && !name.isEmpty());
+        return Optional.of(reading.text(ApplicationKeys.CLIENT_CLUSTER)).filter(name -> !name.isEmpty());
     }
 
     private boolean isTlsOff() {
@@ -142,11 +144,14 @@ public final class ClientReading {
 
     private boolean isUsed(String key) {
         boolean findsEndpoints = key.startsWith(ReplicaKeys.MEMBERS)
-                || List.of(ApplicationKeys.LEARNERS, Port.CLIENT.listenKey, Port.ADVERTISE)
+                || List.of(ApplicationKeys.LEARNERS, Port.CLIENT.listenKey, Port.CLIENT.tlsKey, Port.ADVERTISE)
                         .contains(key);
-        return findsEndpoints
-                ? !listsEndpoints()
-                : !OF_REPLICAS.matcher(ApplicationSchema.asVariable(key)).matches();
+        return findsEndpoints ? !listsEndpoints() : !isOfReplicas(key);
+    }
+
+    /** Whether a key, known or not, has no place in a file that is only a client's. */
+    public static boolean isOfReplicas(String key) {
+        return OF_REPLICAS.matcher(ApplicationSchema.asVariable(key)).matches();
     }
 
     public List<String> warnings() {

@@ -8,9 +8,9 @@ import java.util.List;
 public final class ClientSchema extends ApplicationSchema {
 
     public ClientSchema() {
+        add(Port.CLIENT.settings());
         add(List.of(
                 ReplicaKeys.CLUSTER_NAME,
-                Port.CLIENT.listenSetting(),
                 Setting.text(Port.ADVERTISE, "", "The address at which clients reach the port.")));
     }
 }

@@ -23,20 +23,28 @@ public enum Port {
 
     final String prefix;
     final String listenKey;
+    final String tlsKey;
     final String memberKey;
 
     Port(String prefix, String listen, String memberKey) {
         this.prefix = prefix;
         this.listenKey = prefix + listen;
+        this.tlsKey = prefix + "tls";
         this.memberKey = memberKey;
     }
 
-    Setting listenSetting() {
-        return Setting.text(
-                listenKey,
-                "",
-                "Where the port listens, host:port. Unless it is set, at the member's " + memberKey
-                        + ". If that is missing too, or this is empty, the port is closed.");
+    /** The settings that a port has besides those of its provider. */
+    List<Setting> settings() {
+        return List.of(
+                Setting.text(
+                        listenKey,
+                        "",
+                        "Where the port listens, host:port. Unless it is set, at the member's " + memberKey
+                                + ". If that is missing too, or this is empty, the port is closed."),
+                Setting.bool(
+                        tlsKey,
+                        false,
+                        "Whether the port uses the files of [tls]. Unless it is set, it does if TLS is on."));
     }
 
     /** Where the port of a member listens; empty if it is closed. */

@@ -21,8 +21,7 @@ import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.config.reader.TransportChangeTable;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.quorate.runtime.replica.HostedReplicaRuntime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +32,14 @@ import java.util.stream.Collectors;
 public final class ReplicaBuilders {
 
     private final Reading reading;
+    private final ReplicaPorts ports;
     private final Settings typed;
     private final List<Member> members;
     private final MemberTables.Entry self;
 
-    ReplicaBuilders(Reading reading, List<MemberTables.Entry> entries, MemberTables.Entry self) {
+    ReplicaBuilders(Reading reading, ReplicaPorts ports, List<MemberTables.Entry> entries, MemberTables.Entry self) {
         this.reading = reading;
+        this.ports = ports;
         this.typed = reading.typed();
         this.self = self;
         // A client port tells its own address, so the group does not keep one that could grow stale.
@@ -52,25 +53,13 @@ public final class ReplicaBuilders {
         return self.id();
     }
 
-    /** The node's folder in {@code server.data_dir}. */
-    public Path nodeFolder() {
-        return ReplicaKeys.nodeFolder(reading.values(), self());
-    }
-
-    public Path replicaFolder() {
-        String written = reading.text(ApplicationKeys.DIRECTORY);
-        if (written.isEmpty()) {
-            return nodeFolder().resolve("replica");
-        }
-        // A replica never begins anew beside data in a folder that has this very name.
-        return Files.exists(Path.of(written))
-                ? Path.of(written)
-                : Path.of(written.replace(ReplicaKeys.NODE_PLACE, self().toString()));
+    public NodeFolders folders() {
+        return new NodeFolders(reading, self());
     }
 
     public ReplicaBuilder replica(StateMachine stateMachine) {
         String engine = reading.text(Part.ENGINE.key());
-        ReplicaBuilder builder = Replica.builder(self(), members, replicaFolder(), stateMachine)
+        ReplicaBuilder builder = Replica.builder(self(), members, folders().replica(), stateMachine)
                 .cluster(reading.text(ReplicaKeys.CLUSTER))
                 .founding(ReplicaKeys.founding(reading.values()))
                 .engine(engine, engineSettings(engine))
@@ -103,7 +92,8 @@ public final class ReplicaBuilders {
 
     /** Call it only if there are no {@link #nodeMistakes}. */
     public ReplicaNodeBuilder node() {
-        ReplicaNodeBuilder builder = ReplicaNode.builder(self(), members, replicaFolder())
+        ReplicaNodeBuilder builder = ReplicaNode.builder(
+                        self(), members, folders().replica())
                 .cluster(reading.text(ReplicaKeys.CLUSTER))
                 .founding(ReplicaKeys.founding(reading.values()))
                 .engine(reading.text(Part.ENGINE.key()))
@@ -112,7 +102,7 @@ public final class ReplicaBuilders {
                 .digestInterval(typed.duration(ApplicationKeys.DIGEST_INTERVAL))
                 .balanceLeaders(typed.bool(ApplicationKeys.BALANCE_LEADERS))
                 .limits(engineLimits())
-                .limits(transportLimits(ApplicationKeys.NODE_QUEUE_ENVELOPES))
+                .limits(transportLimits(HostedReplicaRuntime.NODE_QUEUE_ENVELOPES))
                 .limits(submitLimits())
                 .limits(nodeLimits());
         for (String engine : reading.schema().providers(Part.ENGINE).names()) {
@@ -142,7 +132,7 @@ public final class ReplicaBuilders {
     private void open(Port port, BiConsumer<String, Map<String, String>> builder) {
         String address = port.listening(reading, self);
         if (!address.isEmpty()) {
-            builder.accept(address, new ReplicaPorts(reading).settings(port, self));
+            builder.accept(address, ports.settings(port, self));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.config.application;
 
+import io.quorate.api.CertificateValidity;
 import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
@@ -9,6 +10,8 @@ import io.quorate.config.reader.Reading;
 import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.config.reader.Schema;
 import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.tls.PemFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The admin port and the client port, as a config describes them. */
-record ReplicaPorts(Reading reading) {
+record ReplicaPorts(Reading reading, TlsTable tls) {
 
     /** The ports that have a provider of their own. */
     static final List<Port> OPENED = List.of(Port.ADMIN, Port.CLIENT);
@@ -33,9 +36,8 @@ record ReplicaPorts(Reading reading) {
         for (Port port : OPENED) {
             reading.inherit(port.prefix + "users", ReplicaKeys.USERS);
             reading.inherit(port.prefix + "insecure", ReplicaKeys.INSECURE);
-            if (ApplicationSchema.hasTls(reading) && !reading.isGiven(port.prefix + "tls_certificate")) {
-                reading.inherit(port.prefix + "tls_certificate", ApplicationKeys.TLS_CERTIFICATE);
-                reading.inherit(port.prefix + "tls_key", ApplicationKeys.TLS_KEY);
+            if (tls.isOnFor(port.tlsKey)) {
+                tls.lendCertificate(port.prefix);
             }
         }
     }
@@ -55,6 +57,21 @@ record ReplicaPorts(Reading reading) {
         }
     }
 
+    /** Refuses a list of members that would close the ports in the tables which it overrides. */
+    void checkOverriddenTables() {
+        for (Port port : Port.values()) {
+            boolean isInTables = reading.sources().members().stream()
+                    .map(table -> table.get(port.memberKey))
+                    .anyMatch(address -> address != null && !address.text().isBlank());
+            if (isInTables && reading.isGiven(ReplicaKeys.MEMBERS) && !reading.isGiven(port.listenKey)) {
+                reading.mistake(
+                        ReplicaKeys.MEMBERS,
+                        "replaces the members' tables, and their %s with them; set %s too, or edit the tables"
+                                .formatted(port.memberKey, port.listenKey));
+            }
+        }
+    }
+
     /** The settings of a member's port, by the provider's own keys. */
     Map<String, String> settings(Port port, MemberTables.Entry member) {
         Map<String, String> settings = Schema.below(port.prefix, provider(port).orElseThrow(), reading.values());
@@ -64,10 +81,8 @@ record ReplicaPorts(Reading reading) {
         }
         String page = Port.PAGE.listening(reading, member);
         settings.put("http_listen", page);
-        if (!page.isEmpty() && ApplicationSchema.hasTls(reading) && !reading.isGiven("admin.http_tls")) {
-            settings.put(
-                    "http_tls",
-                    Boolean.toString(!reading.text("admin.tls_certificate").isEmpty()));
+        if (!page.isEmpty() && tls.isOnFor(port.tlsKey) && !reading.isGiven("admin.http_tls")) {
+            settings.put("http_tls", "true");
         }
         return settings;
     }
@@ -122,6 +137,24 @@ record ReplicaPorts(Reading reading) {
             }
         }
         return problems;
+    }
+
+    /** The certificates of a member's open ports, as far as they can be read here. */
+    List<CertificateValidity> certificates(MemberTables.Entry member) {
+        List<CertificateValidity> found = new ArrayList<>();
+        for (Port port : OPENED) {
+            String written = reading.text(port.prefix + "tls_certificate");
+            if (!written.isEmpty() && !port.listening(reading, member).isEmpty()) {
+                try {
+                    Path file = Path.of(
+                            written.replace(ReplicaKeys.NODE_PLACE, member.id().toString()));
+                    found.addAll(CertificateValidity.ofChain(file, PemFiles.certificates(file)));
+                } catch (IllegalArgumentException e) {
+                    // On the member's own machine, this is among its problems.
+                }
+            }
+        }
+        return found;
     }
 
     /** A port names its settings as a builder gets them, and its address is none of them. */

@@ -41,6 +41,7 @@ public final class ReplicaReading {
 
     private final Reading reading;
     private final ReplicaChecks shared;
+    private final TlsTable tls;
     private final ReplicaPorts ports;
     private final MemberTables members;
 
@@ -48,11 +49,11 @@ public final class ReplicaReading {
     public ReplicaReading(ConfigSources sources) {
         this.reading = new Reading(sources);
         this.shared = new ReplicaChecks(reading);
-        this.ports = new ReplicaPorts(reading);
+        this.tls = TlsTable.read(reading);
+        this.ports = new ReplicaPorts(reading, tls);
         reading.defaultPath(ReplicaKeys.DATA_DIR, reading.text(ReplicaKeys.DATA_DIR));
         shared.checkNames();
         this.members = ApplicationSchema.readMembers(reading, shared::addressProblem);
-        ApplicationSchema.readTlsFiles(reading);
         inheritTls();
         ports.inherit();
         checkMembers();
@@ -64,13 +65,10 @@ public final class ReplicaReading {
     }
 
     private void inheritTls() {
-        boolean isOn = ApplicationSchema.hasTls(reading);
-        if (isOn) {
+        if (reading.isTrue(ApplicationKeys.TLS_ENABLED)) {
             inheritTls(Part.TRANSPORT.key(), Part.TRANSPORT.prefix());
         }
-        boolean isNewOn =
-                reading.isGiven(ApplicationKeys.CHANGE_TLS) ? reading.isTrue(ApplicationKeys.CHANGE_TLS) : isOn;
-        if (isNewOn && isChanging()) {
+        if (isChanging() && tls.isOnFor(ApplicationKeys.CHANGE_TLS)) {
             inheritTls(ReplicaKeys.CHANGE_TO, ReplicaKeys.CHANGE);
         }
     }
@@ -86,10 +84,8 @@ public final class ReplicaReading {
                     .filter(TransportProvider::crossesProcesses)
                     .ifPresent(plain ->
                             reading.mistake(key, "is '" + plain.name() + "', which has no TLS, but TLS is on"));
-        } else if (!reading.isGiven(prefix + "tls_certificate")) {
-            reading.inherit(prefix + "tls_certificate", ApplicationKeys.TLS_CERTIFICATE);
-            reading.inherit(prefix + "tls_key", ApplicationKeys.TLS_KEY);
-            reading.inherit(prefix + "tls_trust", ApplicationKeys.TLS_TRUST);
+        } else if (tls.lendCertificate(prefix)) {
+            tls.lendTrust(prefix);
         }
     }
 
@@ -103,6 +99,7 @@ public final class ReplicaReading {
         }
         if (!members.entries().isEmpty()) {
             members.checkVoters();
+            ports.checkOverriddenTables();
             ports.checkAddressesExist(members.entries());
         } else if (reading.sources().isComplete()) {
             reading.mistake(ReplicaKeys.MEMBERS, "is missing; list the addresses of all replicas, such as host1:7100");
@@ -178,9 +175,12 @@ public final class ReplicaReading {
      */
     public Optional<ReplicaBuilders> checkOwnNode() {
         Optional<MemberTables.Entry> self = self();
-        self.ifPresent(member -> checkNode(member, true));
+        if (self.isPresent()) {
+            checkNode(self.get(), true);
+            new NodeFolders(reading, self.get().id()).checkOtherLogs();
+        }
         return self.filter(_ -> mistakes().isEmpty())
-                .map(member -> new ReplicaBuilders(reading, members.entries(), member));
+                .map(member -> new ReplicaBuilders(reading, ports, members.entries(), member));
     }
 
     private Optional<MemberTables.Entry> self() {
@@ -202,27 +202,33 @@ public final class ReplicaReading {
         return self;
     }
 
-    /** Checks the ports of all members, without their files, which only their own machines have. */
+    /** Checks the ports of all members, without requiring their files, which only their own machines have. */
     public void checkAllNodes() {
         members.entries().forEach(member -> checkNode(member, false));
     }
 
     private void checkNode(MemberTables.Entry member, boolean readsFiles) {
         List<SettingProblem> problems = new ArrayList<>(ports.problems(member, readsFiles));
+        List<CertificateValidity> certificates = new ArrayList<>(ports.certificates(member));
         Map<String, String> addresses = new LinkedHashMap<>();
         if (reading.isValidBelow("transport") && reading.isValidBelow("tls.")) {
             for (PeerPort port : PeerPort.of(reading.values(), member.text("address"))) {
-                String tls = (port.prefix().startsWith(ReplicaKeys.CHANGE)
+                String remedy = (port.prefix().startsWith(ReplicaKeys.CHANGE)
                                 ? ApplicationKeys.CHANGE_TLS
                                 : ApplicationKeys.TLS_ENABLED)
                         + " = true";
-                port.exposure(true, tls).ifPresent(problems::add);
-                port.exposure(false, tls).ifPresent(problem -> reading.warn(problem.toString()));
+                port.exposure(true, remedy).ifPresent(problems::add);
+                port.exposure(false, remedy).ifPresent(problem -> reading.warn(problem.toString()));
                 port.listening().ifPresent(address -> addresses.put(port.key(), address.toString()));
-                if (readsFiles && reading.areValid(ReplicaKeys.CLUSTER)) {
-                    checkFiles(port, member.id());
+                if (reading.areValid(ReplicaKeys.CLUSTER)) {
+                    ClusterId cluster = new ClusterId(reading.text(ReplicaKeys.CLUSTER));
+                    certificates.addAll(port.certificates(cluster, member.id()));
+                    reading.mistakes(port.prefix(), readsFiles ? port.fileProblems(cluster, member.id()) : List.of());
                 }
             }
+        }
+        for (CertificateValidity certificate : certificates) {
+            certificate.problem(Instant.now()).ifPresent(reading::warn);
         }
         addresses.putAll(ports.addresses(member));
         problems.addAll(PeerPort.collisions(addresses));
@@ -233,14 +239,6 @@ public final class ReplicaReading {
             } else {
                 reading.mistake(new ConfigError(inTable.origin(), problem.key(), problem.problem()));
             }
-        }
-    }
-
-    private void checkFiles(PeerPort port, NodeId self) {
-        ClusterId cluster = new ClusterId(reading.text(ReplicaKeys.CLUSTER));
-        reading.mistakes(port.prefix(), port.fileProblems(cluster, self));
-        for (CertificateValidity certificate : port.certificates(cluster, self)) {
-            certificate.problem(Instant.now()).ifPresent(reading::warn);
         }
     }
 
@@ -281,6 +279,11 @@ public final class ReplicaReading {
         return members.entries();
     }
 
+    /** The folder of a member's log. */
+    public Path replicaFolder(NodeId member) {
+        return new NodeFolders(reading, member).replica();
+    }
+
     /** Where others reach one kind of port of the members. */
     public List<String> endpoints(Port port) {
         return port.endpoints(reading, members.entries());
@@ -293,7 +296,7 @@ public final class ReplicaReading {
 
     /** The authorities that a caller of the admin ports trusts; empty for those that Java trusts. */
     public Optional<Path> adminTrust() {
-        String file = reading.text(ApplicationSchema.hasTls(reading) ? ApplicationKeys.TLS_TRUST : "admin.tls_trust");
+        String file = reading.text(tls.isOnFor(Port.ADMIN.tlsKey) ? ApplicationKeys.TLS_TRUST : "admin.tls_trust");
         return file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file));
     }
 }

@@ -25,7 +25,7 @@ public final class ReplicaSchema extends ApplicationSchema {
         add(ReplicaKeys.BACKUP, BackupTable.settings());
         add(TransportChangeTable.settings(providers(Part.TRANSPORT)));
         for (Port port : ReplicaPorts.OPENED) {
-            add(List.of(port.listenSetting()));
+            add(port.settings());
             ReplicaPorts.provider(port).ifPresent(provider -> add(port.prefix, provider.settings()));
         }
     }

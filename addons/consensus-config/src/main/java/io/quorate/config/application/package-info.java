@@ -5,10 +5,11 @@
  * {@link ReplicaBuilders} or {@link ClientReading}.
  *
  * <ul>
- *   <li>Replicas: {@link ReplicaSchema} has all keys, and {@code ReplicaPorts} the admin port and the client port.
+ *   <li>Replicas: {@link ReplicaSchema} has all keys, {@code ReplicaPorts} the admin port and the client port, and
+ *       {@link NodeFolders} the folders.
  *   <li>Clients: {@link ClientSchema} and {@link ClientReading}. They must load no class of the runtime.
- *   <li>Both: {@code ApplicationSchema} has the members, TLS and the advice for unknown keys; {@link Port} finds
- *       addresses.
+ *   <li>Both: {@code ApplicationSchema} has the members and the advice for unknown keys, {@code TlsTable} the files of
+ *       TLS; {@link Port} finds addresses.
  * </ul>
  */
 @NullMarked

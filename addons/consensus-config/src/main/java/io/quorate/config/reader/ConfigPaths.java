@@ -36,9 +36,4 @@ public record ConfigPaths(Path folder) {
         Path path = Path.of(given);
         return path.isAbsolute() ? path : PlainPath.of(folder.resolve(path));
     }
-
-    /** Resolves the path in a setting. It may be empty, or contain {@code {node}} for a node's ID. */
-    String file(String given) {
-        return given.isEmpty() ? "" : resolve(given).toString();
-    }
 }

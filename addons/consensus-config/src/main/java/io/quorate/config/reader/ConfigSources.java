@@ -118,7 +118,10 @@ public class ConfigSources {
      * @throws IllegalArgumentException with a message that is worded to follow the setting's name
      */
     protected String resolve(String key, String path) {
-        return paths == null ? path : paths.file(path);
+        // An empty path names no file. But there is always a folder for the data, which is then that of the config.
+        return paths == null || (path.isEmpty() && !key.equals(ReplicaKeys.DATA_DIR))
+                ? path
+                : paths.resolve(path).toString();
     }
 
     /** Whether a path starts with the shell's {@code ~}, and no folder of that name exists. */
@@ -262,10 +265,7 @@ public class ConfigSources {
         }
     }
 
-    /**
-     * Reads the system properties that begin with {@code quorate.}. Builds and tools have such properties too, so an
-     * unknown one counts only if it resembles a key, or begins with the name of a table.
-     */
+    /** Reads the system properties that begin with {@code quorate.}. */
     public final void readProperties(Properties properties) {
         Set<String> known = schema.settings().keySet();
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
@@ -273,9 +273,7 @@ public class ConfigSources {
                 continue;
             }
             String key = name.substring(PROPERTY_PREFIX.length());
-            String table = key.substring(0, key.indexOf('.') + 1);
-            if (Similar.among(known, key).isPresent()
-                    || (!table.isEmpty() && known.stream().anyMatch(each -> each.startsWith(table)))) {
+            if (known.contains(key) || OtherVariables.isMistakenProperty(key, known)) {
                 readValue(key, properties.getProperty(name, ""), "system property " + name);
             }
         }
@@ -334,7 +332,7 @@ public class ConfigSources {
     }
 
     /** Whether a reference in the value at this place could not be expanded. */
-    boolean isUnexpanded(String key, String origin) {
+    public final boolean isUnexpanded(String key, String origin) {
         return typed.mistakes.stream()
                 .anyMatch(mistake ->
                         mistake.origin().equals(origin) && (mistake.key().equals(key) || !origin.equals(SET)));

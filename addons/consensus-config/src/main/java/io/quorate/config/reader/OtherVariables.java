@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Classifies environment variables that start with {@code QUORATE_} but name no setting: other programs set some of
- * them, and the rest are probably misspelled settings.
+ * Classifies environment variables and system properties that start with Quorate's name but name no setting: other
+ * programs set some of them, and the rest are probably misspelled settings.
  */
 public final class OtherVariables {
 
@@ -47,7 +47,24 @@ public final class OtherVariables {
     private static final Pattern OF_AN_IMAGE =
             Pattern.compile("QUORATE_(VERSION|REVISION|RELEASE|COMMIT|SHA\\d*|CHECKSUM|URL|UID|GID" + "|USER|GROUP)");
 
+    /** The properties of the command's launcher and of the simulations, without their prefix. */
+    private static final Pattern OWN_PROPERTY = Pattern.compile("serving\\..+|seed|.+\\.(seeds|worlds)");
+
     private OtherVariables() {}
+
+    /**
+     * Whether a system property that is no setting is probably a misspelled one. Builds and tools have many, so it must
+     * resemble a key, or begin with the name of a table.
+     *
+     * @param key its name without the prefix
+     */
+    static boolean isMistakenProperty(String key, Set<String> known) {
+        String table = key.substring(0, key.indexOf('.') + 1);
+        return isMistake(Schema.environmentName(key), "")
+                && !OWN_PROPERTY.matcher(key).matches()
+                && (Similar.among(known, key).isPresent()
+                        || (!table.isEmpty() && known.stream().anyMatch(each -> each.startsWith(table))));
+    }
 
     /** Whether a variable that is no setting is probably a misspelled one. */
     public static boolean isMistake(String name, String value) {

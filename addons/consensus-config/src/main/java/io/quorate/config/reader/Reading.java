@@ -91,9 +91,12 @@ public final class Reading {
         }
     }
 
-    /** Lets a setting that is not given take the value of another, which then also gets its mistakes. */
+    /**
+     * Lets a setting that is not given take the value of another, which then also gets its mistakes. So does an empty
+     * one: that is what an unset variable leaves, and it must not turn off TLS or users.
+     */
     public void inherit(String key, String from) {
-        if (values.containsKey(key) && !isGiven(key)) {
+        if (values.containsKey(key) && !isFilledIn(key)) {
             values.put(key, text(from));
             inherited.put(key, from);
             if (faulty.contains(from)) {
@@ -142,6 +145,12 @@ public final class Reading {
 
     public boolean isGiven(String key) {
         return sources.values().containsKey(key);
+    }
+
+    /** Whether a key is given, and not as an empty text. */
+    public boolean isFilledIn(String key) {
+        ConfigValue value = sources.values().get(key);
+        return value != null && !TypedText.stripped(value.text()).isEmpty();
     }
 
     /** The given settings that begin with {@code prefix}. */

@@ -36,6 +36,8 @@ public final class ReplicaKeys {
     /** What stands for a node's ID in a value. */
     public static final String NODE_PLACE = "{node}";
 
+    public static final String DATA_DIR_DEFAULT = "data";
+
     public static final Setting CLUSTER_NAME =
             Setting.text(CLUSTER, "quorate", "The name of the cluster; nodes refuse those of other clusters.");
 
@@ -103,7 +105,7 @@ public final class ReplicaKeys {
                         Duration.ofMillis(10),
                         Duration.ofMinutes(10),
                         "The timeout of a proposal; after it, the outcome is reported as unknown."),
-                Setting.path(DATA_DIR, "data", "The directory in which each node has its folder, node-ID."));
+                Setting.path(DATA_DIR, DATA_DIR_DEFAULT, "The directory in which each node has its folder, node-ID."));
     }
 
     /** The limits of the engine, with room for commands of this size. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -25,6 +26,11 @@ public abstract class Schema {
 
     /** The message for a key, a member's key or a variable that is none of {@code known}. */
     protected abstract String unknown(String key, Collection<String> known);
+
+    /** The message for a key that is unknown only because its module is not on the class path. */
+    public Optional<String> missingModule(String key) {
+        return Optional.empty();
+    }
 
     /** What follows the message about a value that is none of {@code words}. */
     protected String advice(String key, String value, List<String> words) {

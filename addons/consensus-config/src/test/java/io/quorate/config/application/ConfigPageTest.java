@@ -28,7 +28,7 @@ class ConfigPageTest {
 
     /** The tables that other pages list, as they do for builders and servers. */
     private static final Pattern LISTED_ELSEWHERE =
-            Pattern.compile("\\w+\\.\\w+\\..+|backup\\..+|(admin|client_port)\\.(?!listen$).+");
+            Pattern.compile("\\w+\\.\\w+\\..+|backup\\..+|(admin|client_port)\\.(?!(listen|tls)$).+");
 
     private final ReplicaSchema schema = new ReplicaSchema();
 

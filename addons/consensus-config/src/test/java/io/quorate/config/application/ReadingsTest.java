@@ -10,11 +10,13 @@ import io.quorate.config.reader.ConfigSources;
 import io.quorate.config.reader.MemberTables;
 import io.quorate.config.reader.Reading;
 import io.quorate.config.reader.Schema;
+import io.quorate.testkit.net.CertificateAuthority;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What applications' files mean, and how their mistakes are named. Nothing is opened. */
 class ReadingsTest {
@@ -92,6 +95,86 @@ class ReadingsTest {
                 .containsEntry("consensus.transport", "thrift");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"home", "seed", "server.worlds", "backup.seeds", "serving.folder", "version"})
+    void thePropertiesOfToolsAreNoMistakes(String name) {
+        Properties properties = new Properties();
+        properties.put("quorate." + name, "1");
+        ConfigSources sources = new ConfigSources(SCHEMA, Map.of());
+        sources.readProperties(properties);
+
+        assertThat(new Reading(sources).mistakes()).isEmpty();
+    }
+
+    @Test
+    void anEmptyVariableTurnsOffNeitherTlsNorUsers() throws IOException {
+        Map<String, String> variables = Map.of(
+                "QUORATE_TRANSPORT_THRIFT_TLS_CERTIFICATE", "",
+                "QUORATE_CLIENT_PORT_TLS_CERTIFICATE", "",
+                "QUORATE_ADMIN_USERS", "");
+        byte[] toml = (SHOP + "[tls]\nenabled = true\n[server]\nusers = 'users'").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(new ReplicaReading(sources(SCHEMA, toml, variables)).values())
+                .containsEntry(
+                        "transport.thrift.tls_certificate",
+                        folder.resolve("tls/{node}.crt").toString())
+                .containsEntry(
+                        "client_port.tls_certificate",
+                        folder.resolve("tls/{node}.crt").toString())
+                .containsEntry("admin.users", folder.resolve("users").toString());
+    }
+
+    @Test
+    void aPortsOwnSwitchTurnsItsTlsOffAndItsClientFollows() throws IOException {
+        String[] sets = {"tls.enabled=true", "client_port.listen=localhost:7300", "client_port.tls=false"};
+
+        assertThat(replica(SHOP, sets).values()).containsEntry("client_port.tls_certificate", "");
+        // With TLS, it would miss the file of the authority.
+        assertThat(client(SHOP, sets).mistakes()).isEmpty();
+    }
+
+    @Test
+    void aListOfMembersDoesNotCloseThePortsInTheirTablesUnnoticed() throws IOException {
+        String tables = "[[cluster.members]]\nid = 2\naddress = 'localhost:1'\nadmin_address = 'localhost:2'";
+        String list = "cluster.members=2=localhost:3";
+
+        assertThat(texts(replica(tables, list).mistakes()))
+                .singleElement()
+                .asString()
+                .contains("their admin_address with them; set admin.listen");
+        assertThat(replica(tables, list, "admin.listen=localhost:4").mistakes()).isEmpty();
+    }
+
+    @Test
+    void anEmptyDataDirIsTheFolderOfTheFile() throws IOException {
+        assertThat(replica(SHOP + "[server]\ndata_dir = ''").replicaFolder(NodeId.of(2)))
+                .isEqualTo(folder.resolve("node-2/replica"));
+    }
+
+    @Test
+    void certificatesThatExpireSoonAreAWarningWhereverTheyCanBeRead() throws IOException {
+        Path tls = Files.createDirectory(folder.resolve("tls"));
+        CertificateAuthority authority = new CertificateAuthority("shop").validFor(Duration.ofDays(3));
+        authority.writeTo(tls.resolve("ca.crt"));
+        authority.issue(tls, "1", "quorate://shop/node/1");
+        authority.issueForHost(tls, "port", "localhost");
+        String toml = SHOP + """
+                [tls]
+                enabled = true
+                [admin]
+                listen = "localhost:740{node}"
+                tls_certificate = "tls/port.crt"
+                tls_key = "tls/port.key"
+                """;
+        ReplicaReading reading = new ReplicaReading(sources(SCHEMA, toml.getBytes(StandardCharsets.UTF_8), Map.of()));
+        reading.checkAllNodes();
+
+        assertThat(reading.mistakes()).isEmpty();
+        assertThat(reading.warnings())
+                .anyMatch(warning -> warning.contains("1.crt expires"))
+                .anyMatch(warning -> warning.contains("port.crt expires"));
+    }
+
     @Test
     void allMistakesAreNamedTogetherEachWithItsPlace() throws IOException {
         String toml = SHOP.replace("paxos", "paxso") + "node = 1\n[kv]\nstore = 'rocksdb'\n[tls]\nenabled = true\n";
@@ -134,7 +217,9 @@ class ReadingsTest {
             admin.listen=localhost:7400 admin.http_listen=0.0.0.0:1 | admin.http_listen '0.0.0.0:1' can be reached
             admin.listen=localhost:7400 server.users=nobody | server.users is nobody, which is not there
             transport.grpc.tls_certificate=c | the transport 'thrift' would have no TLS
-            tls.certificate= | tls.certificate is empty
+            tls.enabled=true tls.certificate= | tls.certificate is empty
+            tls.certificate=c | tls.enabled is missing; set it to true
+            tls.key=k transport_change.step=1 transport_change.to=thrift transport_change.tls=true | tls.enabled is missing; set it to false until step 3
             """)
     void aMistakeIsNamedWithTheWayOut(String sets, String message) throws IOException {
         assertThat(texts(replica(SHOP, sets.split(" ", -1)).mistakes()))
@@ -155,7 +240,7 @@ class ReadingsTest {
 
     @Test
     void aMissingFileOfTlsIsNamedOnceByTheKeyThatGivesIt() throws IOException {
-        assertThat(replica(SHOP, "tls.certificate=own.crt", "admin.listen=localhost:7400")
+        assertThat(replica(SHOP, "tls.enabled=true", "tls.certificate=own.crt", "admin.listen=localhost:7400")
                         .mistakes())
                 .extracting(ConfigError::key)
                 .containsExactlyInAnyOrder("tls.certificate", "tls.key", "tls.trust");
@@ -221,6 +306,10 @@ class ReadingsTest {
             client.endpoints=a:1 client.timout=1s | did you mean client.timeout?
             client.endpoints=a:1 tls.enable=true | did you mean tls.enabled?
             client.endpoints=a:1 tls.enabled=true | tls.trust is tls/ca.crt, which is not there
+            client.endpoints=a:1 tls.enabled=true client.tls_trust= | tls.trust is tls/ca.crt, which is not there
+            client.endpoints=a:1 tls.trust=ca.crt | tls.enabled is missing
+            client_port.listen=a:1 client_port.tls=true | tls.trust is tls/ca.crt, which is not there
+            client_port.listen=a:1 client_port.tls=ture | client_port.tls must be
             client.endpoints=a:1 client.token=t | would send the token to a:1 as plain text
             client.endpoints=localhost:1 client.token=\u00E4 | client.token cannot be used
             """)

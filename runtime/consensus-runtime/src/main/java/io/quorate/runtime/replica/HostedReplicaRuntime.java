@@ -15,6 +15,9 @@ import java.util.List;
 /** The {@link ReplicaRuntime} on real threads, clocks and files. */
 public final class HostedReplicaRuntime implements ReplicaRuntime {
 
+    /** The default length of a node's queue for one peer, which holds the messages of all groups. */
+    public static final int NODE_QUEUE_ENVELOPES = 1 << 16;
+
     /** For {@link java.util.ServiceLoader}. */
     public HostedReplicaRuntime() {}
 

@@ -39,9 +39,10 @@ import org.jspecify.annotations.Nullable;
 /** Checks the choices for a node, and starts it from a {@link NodePlan}. */
 final class NodeChoices extends ReplicaNodeBuilder {
 
-    /** The default limits of the transport. One queue for each peer holds the messages of all groups. */
     private static final TransportLimits TRANSPORT_LIMITS = new TransportLimits(
-            TransportLimits.DEFAULT.payloadBytesMax(), 1 << 16, TransportLimits.DEFAULT.queueBytesMax());
+            TransportLimits.DEFAULT.payloadBytesMax(),
+            HostedReplicaRuntime.NODE_QUEUE_ENVELOPES,
+            TransportLimits.DEFAULT.queueBytesMax());
 
     private static final int PROTOCOL_VERSION = 1;
 

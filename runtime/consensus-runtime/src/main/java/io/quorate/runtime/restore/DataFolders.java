@@ -101,11 +101,16 @@ public final class DataFolders {
         return FolderSalvage.into(target, scratch, survivors(), group, point, warnings);
     }
 
+    /** Whether a folder has the log of a replica or of a node. */
+    public static boolean hasLog(Path folder) throws IOException {
+        return WalFolder.hasStorage(folder);
+    }
+
     /** The folders that have a log. */
     public List<Path> survivors() throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path path : paths) {
-            if (WalFolder.hasStorage(path)) {
+            if (hasLog(path)) {
                 found.add(path);
             } else {
                 new DataFolder(path, 0).requireOfReplica();
