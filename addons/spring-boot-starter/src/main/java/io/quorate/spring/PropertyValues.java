@@ -8,12 +8,14 @@ import io.quorate.config.reader.Part;
 import io.quorate.config.reader.PeerPort;
 import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.config.reader.Schema;
+import io.quorate.config.reader.Similar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,9 +69,9 @@ final class PropertyValues {
         putPart(Part.TRANSPORT, given.transport(), given.transports());
         putPart(Part.STORAGE, given.storage(), given.storages());
         putTls(given.tls());
-        putAll("admin.", given.admin());
-        putAll("client_port.", given.clientPort());
-        putAll("backup.", given.backup());
+        putUnlessOff("admin.", given.admin(), "listen");
+        putUnlessOff("client_port.", given.clientPort(), "listen");
+        putUnlessOff("backup.", given.backup(), "folder", "url");
         put("submit.timeout", given.submit().timeout());
         put("submit.key_lifetime", given.submit().keyLifetime());
         put("submit.keys_max", given.submit().keysMax());
@@ -113,14 +115,45 @@ final class PropertyValues {
         written.forEach((name, settings) -> putAll(part.prefix() + TypedText.word(name) + ".", settings));
     }
 
+    /** A profile turns a feature off by blanking its address. It may then lack the feature's variables and module. */
+    private void putUnlessOff(String prefix, Map<String, String> written, String... addresses) {
+        List<String> given =
+                Stream.of(addresses).map(written::get).filter(Objects::nonNull).toList();
+        if (given.isEmpty() || !given.stream().allMatch(String::isBlank)) {
+            putAll(prefix, written);
+        }
+    }
+
     /** Takes settings whose names have any of Spring's notations. */
     private void putAll(String prefix, Map<String, String> written) {
-        written.forEach((name, value) -> put(
-                schema.settings().keySet().stream()
-                        .filter(key -> key.startsWith(prefix) && letters(key).equals(letters(prefix + name)))
-                        .findFirst()
-                        .orElse(prefix + name),
-                value.isBlank() ? "" : value));
+        List<String> table = schema.settings().keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .toList();
+        for (Map.Entry<String, String> setting : written.entrySet()) {
+            String given = prefix + setting.getKey();
+            Optional<String> key = table.stream()
+                    .filter(each -> letters(each).equals(letters(given)))
+                    .findFirst();
+            if (key.isPresent()) {
+                put(key.get(), setting.getValue().isBlank() ? "" : setting.getValue());
+            } else {
+                mistake(given, schema.missingModule(given).orElseGet(() -> unknown(given, prefix, table)));
+            }
+        }
+    }
+
+    /** The advice stays within the key's own table, since not all keys of a file are properties. */
+    private static String unknown(String key, String prefix, List<String> table) {
+        String names = table.stream()
+                .map(each -> each.substring(prefix.length()).replace('_', '-'))
+                .collect(Collectors.joining(", "));
+        return "is no setting; "
+                + Similar.among(table, key)
+                        .map(near -> "did you mean " + near + "?")
+                        .orElse(
+                                table.isEmpty()
+                                        ? "nothing on the class path has settings there"
+                                        : "there are " + names);
     }
 
     private static String letters(String key) {

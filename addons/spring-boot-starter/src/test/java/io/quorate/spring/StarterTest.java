@@ -165,6 +165,9 @@ class StarterTest {
                     storage=tape | quorate.storage 'tape' is unknown
                     engines.zab.priority=1 | quorate.engines.zab.priority is no setting
                     engines.raft.priorty=1 | did you mean quorate.engines.raft.priority?
+                    engines.raft.proposal-timeout=1s | quorate.engines.raft.proposal-timeout is no setting; there are
+                    admin.bind=0.0.0.0 | quorate.admin.bind is no setting; there are admin,
+                    transports.inmemory.seed=1 | add the dependency io.quorate:transport-inmemory
                     engines.raft=fast | quorate.engines.raft
                     engines.paxos.priority=high | quorate.engines.paxos.priority must be
                     transports.thrift.tls-certificate=c | name the file in quorate.tls.certificate
@@ -181,6 +184,19 @@ class StarterTest {
                 .withPropertyValues("quorate." + property)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void whatAProfileHasTurnedOffNeedsNoVariables() {
+        application
+                .withPropertyValues(
+                        "quorate.backup.folder=",
+                        "quorate.backup.recipients=${UNSET}",
+                        "quorate.admin.listen=",
+                        "quorate.admin.users=${UNSET}",
+                        "quorate.client-port.listen=",
+                        "quorate.client-port.users=${UNSET}")
+                .run(context -> assertThat(context).hasSingleBean(Replica.class));
     }
 
     @Test
