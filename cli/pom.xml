@@ -116,6 +116,12 @@
       <groupId>org.tomlj</groupId>
       <artifactId>tomlj</artifactId>
     </dependency>
+    <!-- For the check of a client's config. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Parts that a config may name, beside those of the server. -->
     <dependency>
       <groupId>io.quorate</groupId>

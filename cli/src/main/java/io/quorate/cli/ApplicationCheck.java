@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.api.internal.TypedText;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.config.application.ApplicationKeys;
 import io.quorate.config.application.ClientReading;
 import io.quorate.config.application.ReplicaReading;
-import io.quorate.config.application.ReplicaSchema;
 import io.quorate.config.reader.ConfigError;
 import io.quorate.config.reader.ConfigSources;
 import io.quorate.config.reader.References;
@@ -26,22 +26,23 @@ import java.util.TreeMap;
 record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<String, String> values) {
 
     /**
-     * Checks a file as those who use it would: one member with its files, if the config names the node; a client with
-     * its files, if it has only keys for clients; and otherwise all of them, without the files that only their own
-     * machines have.
+     * Checks the replicas' part of a file, and the client's, where it has them. Files must exist only for those who
+     * evidently run here: the member that the config names, or a client with a file of its own.
      */
     static ApplicationCheck of(Path file, Map<String, String> environment, List<String> sets) {
-        ConfigSources sources = new ConfigSources(new ReplicaSchema(), environment);
-        sources.readFile(file);
-        sources.readEnvironment();
-        sources.readSets(sets);
+        ConfigSources sources = ApplicationFile.withOverrides(file, environment, sets);
         ReplicaReading replicas = new ReplicaReading(sources);
         boolean hasClient = sources.values().keySet().stream().anyMatch(key -> key.startsWith(ApplicationKeys.CLIENT));
-        boolean hasMembers = !sources.members().isEmpty() || sources.values().containsKey(ReplicaKeys.MEMBERS);
+        boolean hasReplicas = !hasClient
+                || !sources.members().isEmpty()
+                || sources.values().containsKey(ReplicaKeys.MEMBERS)
+                || sources.values().entrySet().stream()
+                        .anyMatch(given -> given.getValue().isInFile() && ClientReading.isOfReplicas(given.getKey()));
+        boolean isAtReplica = hasReplicas && replicas.namesNode();
         Set<ConfigError> mistakes = new LinkedHashSet<>();
         List<String> warnings = new ArrayList<>();
-        if (hasMembers || !hasClient) {
-            if (replicas.namesNode()) {
+        if (hasReplicas) {
+            if (isAtReplica) {
                 replicas.checkOwnNode();
             } else {
                 replicas.checkAllNodes();
@@ -49,12 +50,21 @@ record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<Strin
             mistakes.addAll(replicas.mistakes());
             warnings.addAll(replicas.warnings());
         }
-        if (hasClient && !(hasMembers && replicas.namesNode())) {
+        if (hasClient) {
             ClientReading client = new ClientReading(sources);
-            if (!hasMembers) {
+            if (!hasReplicas) {
                 client.checkFiles();
             }
-            mistakes.addAll(client.mistakes());
+            for (ConfigError mistake : client.mistakes()) {
+                // A replica's machine need not have the variables of clients.
+                if (isAtReplica
+                        && !mistakes.contains(mistake)
+                        && sources.isUnexpanded(mistake.key(), mistake.origin())) {
+                    warnings.add("a client could not start here: " + mistake);
+                } else {
+                    mistakes.add(mistake);
+                }
+            }
             warnings.addAll(client.warnings());
         }
         References references = sources.references();

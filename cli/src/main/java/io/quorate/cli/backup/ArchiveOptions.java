@@ -4,7 +4,6 @@ import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Identities;
 import io.quorate.cli.command.UsageException;
 import io.quorate.config.reader.BackupTable;
-import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -49,9 +48,11 @@ public final class ArchiveOptions {
             description = "Takes temporary files, of up to four times the state (default: the system's folder).")
     private @Nullable Path scratch;
 
-    /** @param location null for that in the config */
-    public BackupStore store(@Nullable String location, Optional<Config> config) {
-        Map<String, String> values = config.map(Config::values).orElse(Map.of());
+    /**
+     * @param location null for that in the config
+     * @param values those of the config; empty without one
+     */
+    public BackupStore store(@Nullable String location, Map<String, String> values) {
         Map<String, String> settings = new HashMap<>(BackupTable.given(values));
         s3.forEach((key, value) -> settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
         return BackupStore.open(

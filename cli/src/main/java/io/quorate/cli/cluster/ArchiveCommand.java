@@ -6,10 +6,10 @@ import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.Uses;
-import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -32,23 +32,21 @@ abstract class ArchiveCommand extends BaseCommand {
     @ParentCommand
     private ClusterBackupCommand parent = new ClusterBackupCommand();
 
-    private Optional<Config> config = Optional.empty();
+    private Map<String, String> config = Map.of();
 
     final BackupStore store(@Nullable String location) {
-        config = Optional.ofNullable(configFile).map(file -> ConfigFiles.read(file, System.getenv(), List.of(), err()));
+        config = configFile == null ? Map.of() : ConfigFiles.values(configFile, List.of(), err());
         return options.store(location, config);
     }
 
-    /** What {@link #store} has read. */
-    final Optional<Config> config() {
+    /** The values that {@link #store} has read; empty without a config. */
+    final Map<String, String> config() {
         return config;
     }
 
     /** The one archive that is meant. A store that only the config names is its cluster's. */
     final Archive archiveIn(BackupStore store, @Nullable String location) throws IOException {
-        String own = config.filter(any -> location == null)
-                .map(read -> read.values().getOrDefault("cluster.name", ""))
-                .orElse("");
+        String own = location == null ? config.getOrDefault("cluster.name", "") : "";
         return store.archive(options.of().isEmpty() ? own : options.of(), group(), namespace());
     }
 

@@ -109,8 +109,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
     }
 
     private Duration logInterval() {
-        return config().map(read -> BackupTable.typed(read.values()).duration("log_interval"))
-                .orElse(Duration.ZERO);
+        return config().isEmpty() ? Duration.ZERO : BackupTable.typed(config()).duration("log_interval");
     }
 
     private int verifyFile(String name) throws IOException {

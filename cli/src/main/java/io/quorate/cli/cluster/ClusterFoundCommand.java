@@ -10,6 +10,7 @@ import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.server.config.Config;
@@ -62,6 +63,9 @@ final class ClusterFoundCommand extends ClusterCommand implements Endpoints.Whol
                 .or(() -> endpoints().target().ownFolder().map(ClusterFolder::config));
         if (file.isEmpty()) {
             return askRunningNode();
+        }
+        if (ApplicationFile.isOne(file.get())) {
+            throw new UsageException("for an application, name the admin port of one running replica with --endpoints");
         }
         if (node == null) {
             throw new UsageException("name a voter with --node");

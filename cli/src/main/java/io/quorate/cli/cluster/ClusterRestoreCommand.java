@@ -24,6 +24,8 @@ import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.cli.command.Warning;
+import io.quorate.cli.local.ApplicationFile;
+import io.quorate.config.application.ReplicaReading;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,7 +63,7 @@ import picocli.CommandLine.Parameters;
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
                     + " read again. Counters that applications keep in values go back.",
-            "For an application, --data puts the backup into its replicas' empty folders. At their"
+            "For an application, --data or its --config puts the backup into its replicas' empty folders. At their"
                     + " next start they bootstrap a new group from it, under any name. Positions and"
                     + " fencing tokens continue far above those of the saved group."
         },
@@ -98,7 +101,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "For the key-value server: the config of the new cluster.")
+            description = "The config of the new cluster: a server's, or an application's.")
     private @Nullable Path configFile;
 
     @Option(
@@ -118,7 +121,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
 
     @Option(
             names = SET_ASIDE,
-            description = "With --data: moves a folder's present files into a subfolder, instead of" + " refusing it.")
+            description =
+                    "For an application: moves a folder's present files into a subfolder, instead of refusing it.")
     private boolean setsAside;
 
     /** What the backup was read from, for the report. */
@@ -131,11 +135,16 @@ final class ClusterRestoreCommand extends ClusterCommand {
     public Integer call() throws IOException {
         try (OpenParts temporary = new OpenParts()) {
             if (data.isGiven()) {
-                DataFolders folders = data.folders(
-                        given(), "--config", "--node", "--set", NamespaceChoices.WITH, NamespaceChoices.WITHOUT);
-                restoreApplication(folders, read(Optional.empty(), temporary));
+                restoreApplication(Map.of(), temporary);
+            } else if (configFile != null && ApplicationFile.isOne(configFile)) {
+                ReplicaReading config = ConfigFiles.readApplication(configFile, overrides.all());
+                if (node == null) {
+                    requireAllHere(config.members().stream().map(member -> member.text("address")));
+                }
+                data.takeFrom(config, node == null ? List.of() : List.of(node));
+                restoreApplication(config.values(), temporary);
             } else if (configFile != null) {
-                given().refuse("is for an application's --data", SET_ASIDE, "--group");
+                given().refuse("is for an application", SET_ASIDE, "--group");
                 restoreServer(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()), temporary);
             } else {
                 throw DataOption.neitherThisNorConfig();
@@ -149,7 +158,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
      *
      * @param temporary takes the folder of one that is no file yet
      */
-    private BackupInput read(Optional<Config> config, OpenParts temporary) throws IOException {
+    private BackupInput read(Map<String, String> config, OpenParts temporary) throws IOException {
         if (source == null || !BackupInput.isFile(source)) {
             archived = Optional.of(rebuild(config, temporary));
             return new BackupInput(origin, archived.get().backup(), Map.of());
@@ -164,7 +173,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
         return BackupInput.open(source, archive.scratch(), temporary, err());
     }
 
-    private ArchivedCluster rebuild(Optional<Config> config, OpenParts temporary) throws IOException {
+    private ArchivedCluster rebuild(Map<String, String> config, OpenParts temporary) throws IOException {
         if (point == null) {
             throw new UsageException(
                     source == null
@@ -185,7 +194,9 @@ final class ClusterRestoreCommand extends ClusterCommand {
         return archive.of().contains("/") ? OptionalInt.empty() : endpoints().group();
     }
 
-    private void restoreApplication(DataFolders folders, BackupInput input) throws IOException {
+    private void restoreApplication(Map<String, String> config, OpenParts temporary) throws IOException {
+        DataFolders folders = data.folders(given(), NamespaceChoices.WITH, NamespaceChoices.WITHOUT);
+        BackupInput input = read(config, temporary);
         if (!input.further().isEmpty()) {
             throw BackupFile.ofServer(input.name());
         }
@@ -220,7 +231,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
             err().println(
                             "warning: the latest state may change while the saved cluster runs; in that case, give --at one fixed time, and use that value for every node");
         }
-        RestorePlan plan = plan(read(Optional.of(given), temporary), given, nodes, temporary);
+        RestorePlan plan = plan(read(given.values(), temporary), given, nodes, temporary);
         // Validate all nodes before the first one is written.
         List<Restoration> restorations = UsageException.ifInvalid(
                 () -> nodes.stream().map(each -> new Restoration(each, plan)).toList());
@@ -302,15 +313,18 @@ final class ClusterRestoreCommand extends ClusterCommand {
         if (given.members().isEmpty()) {
             throw new UsageException("the config lists no members: name a standalone node by --node N");
         }
-        for (Config.MemberConfig member : given.members()) {
-            Optional<HostPort> address = HostPort.findLenient(member.address());
-            if (address.isPresent() && !HostPort.isLoopback(address.get().host())) {
-                throw new UsageException("the nodes are on several machines: name the one that is here by --node N");
-            }
-        }
+        requireAllHere(given.members().stream().map(Config.MemberConfig::address));
         return given.members().stream()
                 .map(member -> ConfigFiles.nodeConfig(given, member.id()))
                 .toList();
+    }
+
+    private static void requireAllHere(Stream<String> addresses) {
+        if (addresses
+                .flatMap(address -> HostPort.findLenient(address).stream())
+                .anyMatch(address -> !HostPort.isLoopback(address.host()))) {
+            throw new UsageException("the nodes are on several machines: name the one that is here by --node N");
+        }
     }
 
     private static NodeId number(Config given, String node) {

@@ -13,6 +13,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.SetOption;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
+import io.quorate.cli.local.ApplicationFile;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.restore.DataFolders;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "It saves all namespaces. If one cannot be saved, it saves the others, and exits with 1.",
             "With --namespace, it saves only that namespace, for 'quorate namespace create --from-file'.",
             "It also turns the folder of a standalone node, or a copy of it, into a backup.",
-            "For an application, name the folders of its stopped replicas by --data."
+            "For an application, name the folders of its stopped replicas by --data, or its --config."
         },
         footer = {
             "  quorate cluster salvage last.backup --config quorate.toml",
@@ -61,7 +62,7 @@ final class ClusterSalvageCommand extends ClusterCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "For the key-value server: the config of the old cluster.")
+            description = "The config of the old cluster: a server's, or an application's.")
     private @Nullable Path configFile;
 
     @Option(
@@ -90,14 +91,17 @@ final class ClusterSalvageCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (!data.isGiven() && configFile != null && ApplicationFile.isOne(configFile)) {
+            data.takeFrom(ConfigFiles.readApplication(configFile, overrides.all()), nodes);
+        }
         if (data.isGiven()) {
-            salvageApplication(data.folders(given(), Uses.NAMESPACE, "--config", "--node", "--set"));
+            salvageApplication(data.folders(given(), Uses.NAMESPACE));
             return ExitCode.DONE;
         }
         if (configFile == null) {
             throw DataOption.neitherThisNorConfig();
         }
-        given().refuse("is for an application's --data", "--group");
+        given().refuse("is for an application", "--group");
         return salvageServer(survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
     }
 

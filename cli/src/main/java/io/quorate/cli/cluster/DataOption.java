@@ -1,7 +1,11 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.api.NodeId;
 import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.UsageException;
+import io.quorate.config.application.ReplicaReading;
+import io.quorate.config.reader.MemberTables;
 import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.NodeConfig;
 import java.nio.file.Files;
@@ -31,9 +35,31 @@ final class DataOption {
         return List.copyOf(paths);
     }
 
+    /**
+     * Takes the folders from an application's config instead.
+     *
+     * @param nodes the members whose folders are meant; all, if empty
+     */
+    void takeFrom(ReplicaReading config, List<String> nodes) {
+        List<NodeId> members =
+                config.members().stream().map(MemberTables.Entry::id).toList();
+        List<NodeId> meant = nodes.isEmpty()
+                ? members
+                : nodes.stream().map(OptionValues::node).toList();
+        for (NodeId node : meant) {
+            if (!members.contains(node)) {
+                throw new UsageException("node " + node + " is not in the config, whose members are " + members);
+            }
+        }
+        paths = meant.stream().map(config::replicaFolder).distinct().toList();
+    }
+
     /** @param ofServer the command's options that describe a server */
     DataFolders folders(GivenOptions given, String... ofServer) {
-        given.refuse("is for the key-value server, and " + NAME + " for an application", ofServer);
+        given.refuse("is for the key-value server, and not for an application", ofServer);
+        if (given.has(NAME)) {
+            given.refuse("is not for " + NAME + ", which names the folders itself", "--config", "--node", "--set");
+        }
         for (Path path : paths) {
             Path folder = path.toAbsolutePath().normalize();
             if (isOfServer(folder)
@@ -51,6 +77,6 @@ final class DataOption {
 
     /** The refusal of a command that is given neither kind of nodes. */
     static UsageException neitherThisNorConfig() {
-        return new UsageException("name the server's --config, or the folders of an application by " + NAME);
+        return new UsageException("name a --config, or the folders of an application by " + NAME);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.ApplicationFile;
+import io.quorate.config.application.ReplicaReading;
 import io.quorate.config.reader.ConfigError;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
@@ -35,6 +36,24 @@ public final class ConfigFiles {
         printWarnings(config.warnings(), err);
         refuse(config, file);
         return config;
+    }
+
+    /**
+     * Reads an application's config, without the files that it names.
+     *
+     * @throws UsageException that lists all mistakes, if there are any
+     */
+    public static ReplicaReading readApplication(Path file, List<String> sets) {
+        ReplicaReading config = new ReplicaReading(ApplicationFile.withOverrides(file, System.getenv(), sets));
+        refuse(Mistake.of(config.mistakes()));
+        return config;
+    }
+
+    /** The values in the config of a server or of an application, which must have no mistakes. */
+    public static Map<String, String> values(Path file, List<String> sets, PrintWriter err) {
+        return ApplicationFile.isOne(file)
+                ? readApplication(file, sets).values()
+                : read(file, System.getenv(), sets, err).values();
     }
 
     /** Throws a {@link UsageException} if a server's config has mistakes, or is an application's. */

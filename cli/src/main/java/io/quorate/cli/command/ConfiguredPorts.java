@@ -83,7 +83,7 @@ sealed interface ConfiguredPorts {
     record OfApplication(ReplicaReading config) implements ConfiguredPorts {
         public OfApplication {
             for (ConfigError mistake : config.mistakes()) {
-                if (config.members().isEmpty() || mistake.key().matches("tls\\b.*|admin\\.tls_.*")) {
+                if (config.members().isEmpty() || mistake.key().matches("tls\\b.*|admin\\.tls.*")) {
                     throw new UsageException(mistake.toString());
                 }
             }

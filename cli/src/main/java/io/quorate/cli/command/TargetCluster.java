@@ -102,9 +102,9 @@ public final class TargetCluster {
                 && folder.filter(found -> found.isWiped(NodeId.of(node))).isPresent();
     }
 
-    /** The config file in the cluster's folder, if no member in it has this client address yet; otherwise empty. */
+    /** The servers' config file, if no member in it has this client address yet; otherwise empty. */
     public Optional<Path> configWithout(String clientAddress) {
-        return folder.filter(found -> !clientAddress.isEmpty())
+        return folder.filter(found -> found.isOfServers() && !clientAddress.isEmpty())
                 .filter(found -> !found.endpoints(protocol).contains(clientAddress))
                 .map(FolderAccess::configFile);
     }

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/** The config file of an application, as commands read it: with its references, but without overrides. */
+/** The config file of an application, as commands read it. */
 public final class ApplicationFile {
 
     private ApplicationFile() {}
@@ -27,7 +29,7 @@ public final class ApplicationFile {
         if (!Files.isRegularFile(file) || isDialect(file)) {
             return false;
         }
-        ConfigSources sources = sources(file);
+        ConfigSources sources = sources(file, System.getenv());
         Set<String> given = sources.values().keySet();
         if (given.contains(ReplicaKeys.MEMBERS)
                 || sources.members().stream().anyMatch(table -> table.containsKey("admin_address"))) {
@@ -51,12 +53,21 @@ public final class ApplicationFile {
         }
     }
 
+    /** Reads the file with its references, but without overrides. */
     public static ReplicaReading read(Path file) {
-        return new ReplicaReading(sources(file));
+        return new ReplicaReading(sources(file, System.getenv()));
     }
 
-    private static ConfigSources sources(Path file) {
-        ConfigSources sources = new ConfigSources(new ReplicaSchema(), System.getenv());
+    /** The file, and what the variables and {@code --set} override. */
+    public static ConfigSources withOverrides(Path file, Map<String, String> environment, List<String> sets) {
+        ConfigSources sources = sources(file, environment);
+        sources.readEnvironment();
+        sources.readSets(sets);
+        return sources;
+    }
+
+    private static ConfigSources sources(Path file, Map<String, String> environment) {
+        ConfigSources sources = new ConfigSources(new ReplicaSchema(), environment);
         sources.readFile(file);
         return sources;
     }

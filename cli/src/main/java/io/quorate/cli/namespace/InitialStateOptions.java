@@ -26,12 +26,12 @@ import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.server.backup.NamespaceArchive;
-import io.quorate.server.config.Config;
 import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -156,14 +156,16 @@ final class InitialStateOptions {
         return Optional.ofNullable(from).filter(name -> !name.equals(NamespaceRouter.DEFAULT));
     }
 
-    private Optional<Config> config(Endpoints endpoints, PrintWriter err) {
+    private Map<String, String> config(Endpoints endpoints, PrintWriter err) {
         return Optional.ofNullable(configFile)
                 .or(() -> endpoints
                         .target()
                         .ownFolder()
                         .filter(ClusterFolder::hasConfig)
                         .map(ClusterFolder::config))
-                .map(path -> ConfigFiles.read(path, System.getenv(), List.of(), err));
+                .map(path ->
+                        ConfigFiles.read(path, System.getenv(), List.of(), err).values())
+                .orElse(Map.of());
     }
 
     private void rebuild(
