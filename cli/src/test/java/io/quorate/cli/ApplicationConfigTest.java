@@ -85,7 +85,7 @@ class ApplicationConfigTest {
             assertThat(replica.engine().status().membership().members())
                     .as(add.err())
                     .hasSize(2);
-            assertThat(add.err()).doesNotContain("quorate serve");
+            assertThat(add.err()).doesNotContain("[[cluster.members]]");
         }
     }
 

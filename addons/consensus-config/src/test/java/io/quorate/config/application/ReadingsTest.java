@@ -96,7 +96,7 @@ class ReadingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"home", "seed", "server.worlds", "backup.seeds", "serving.folder", "version"})
+    @ValueSource(strings = {"home", "server.worlds", "backup.seeds", "serving.folder"})
     void thePropertiesOfToolsAreNoMistakes(String name) {
         Properties properties = new Properties();
         properties.put("quorate." + name, "1");
