@@ -66,7 +66,10 @@ class SubmitSimulationTest {
                 new PlantedMistake("the feed lacks the timers", "ReplicatedContext", "feed.onTimer(at, name);", "")
                         .soakOnly(),
                 new PlantedMistake(
-                        "a snapshot forgets the timers", "ReplicatedContext", "timers.copy();", "List.of();"),
+                        "a snapshot forgets the timers",
+                        "ReplicatedContext",
+                        "pending = timers.copy();",
+                        "pending = List.of();"),
                 new PlantedMistake(
                                 "a state on disk keeps a timer that has fired",
                                 "TimerTable",
