@@ -85,6 +85,24 @@ class PaxosHolesTest {
     }
 
     @Test
+    void aFollowerGrantsAProbeAtOnceIfItsNewLeaderIsDown() {
+        Bench bench = Bench.of(3);
+        Probe probe = new Probe(Ballot.after(B2, N3), 0);
+        bench.receive(N2, new Prepare(B2, 1)).sync();
+        assertThat(bench.receive(N3, probe).take(ProbeReply.class))
+                .as("while it waits for the candidate")
+                .extracting(ProbeReply::granted)
+                .containsExactly(false);
+        bench.receive(N2, accept(B2, item(1, B2, "a"))).sync();
+
+        bench.core.onLeaderDown(bench);
+
+        assertThat(bench.receive(N3, probe).take(ProbeReply.class))
+                .extracting(ProbeReply::granted)
+                .containsExactly(true);
+    }
+
+    @Test
     void aSilentVoterGetsOnlyProbesAndEverFewer() {
         Bench bench = Bench.of(3);
         leadWith(bench, 1);
