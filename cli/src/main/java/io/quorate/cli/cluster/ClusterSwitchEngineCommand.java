@@ -143,7 +143,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         }
         ConfigSummary configs = new ConfigSummary(nodes.replies().values());
         if (!configs.enginesOtherThan(after.name()).isEmpty()) {
-            out().println("before the next start, " + configs.howToName(after.name()));
+            out().println("the config names another engine, which is ignored; " + configs.howToName(after.name()));
         }
     }
 }

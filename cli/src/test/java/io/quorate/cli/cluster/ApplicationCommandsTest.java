@@ -63,8 +63,8 @@ class ApplicationCommandsTest {
         app.done(1, "cluster snapshot --node 3");
         assertThat(third.engine().status().snapshotPosition()).isPositive();
         assertThat(app.done(1, "cluster switch-engine", next).out())
-                .doesNotContain("not confirmed")
-                .doesNotContain("config");
+                .contains("which is ignored; name " + next + " in the config")
+                .doesNotContain("not confirmed", "consensus.engine");
         assertThat(third.engine().name()).isEqualTo(next);
         app.done(3, "cluster backup", folder.resolve("monday.backup").toString());
         assertThat(folder.resolve("monday.backup")).isNotEmptyFile();
