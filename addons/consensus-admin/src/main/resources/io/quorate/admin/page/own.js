@@ -5,7 +5,7 @@ import { bytes, capital, count, duration, isApplication, number, transport } fro
 
 export function showOwn(node) {
   const parts = node.mode === "standalone" ? { store: node.store }
-    : { engine: node.engine, "engine in the config": node.configuredEngine, transport: transport(node), storage: node.storage, ...isApplication(node) ? {} : { store: node.store } };
+    : { engine: node.engine, transport: transport(node), storage: node.storage, ...isApplication(node) ? {} : { store: node.store } };
   document.querySelectorAll(".of-server").forEach(part => part.hidden = isApplication(node));
   byId("config").hidden ||= node.namespace !== undefined;
   show(byId("own-title"), `Node ${node.node} in detail`);
