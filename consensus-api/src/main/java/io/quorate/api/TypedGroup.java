@@ -102,6 +102,12 @@ public interface TypedGroup<C, R> {
     <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryWithPosition(
             ReadMode mode, NamedQuery<A, V> query, A argument);
 
+    /** As {@link #queryWithPosition(ReadMode, NamedQuery, Object)}, for a query without an argument. */
+    @SuppressWarnings("NullAway")
+    default <V> CompletionStage<Positioned<V>> queryWithPosition(ReadMode mode, NamedQuery<@Nullable Void, V> query) {
+        return queryWithPosition(mode, query, null);
+    }
+
     /**
      * Runs a query on a state that contains {@code position}. It needs no leader, and no message between the replicas.
      * A position of another group, or from before a restore, is refused as {@link ConsensusError.Invalid}.
