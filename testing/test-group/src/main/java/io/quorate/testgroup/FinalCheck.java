@@ -39,8 +39,15 @@ final class FinalCheck {
                 .map(Boot::id)
                 .filter(membership::contains)
                 .collect(Collectors.toSet());
-        Optional<StateComparison> comparison =
-                wait.join(leader.group().digests().compareIdle(members));
+        Optional<StateComparison> comparison;
+        try {
+            comparison = wait.join(leader.group().digests().compareIdle(members));
+        } catch (IllegalStateException e) {
+            throw new AssertionError(
+                    "the replicas' states cannot be compared. Look at the code that writes the state, such as save or writeCanonical; the log has its stack trace\n  "
+                            + e.getMessage(),
+                    e);
+        }
         if (comparison.isEmpty()) {
             return false;
         }

@@ -3,6 +3,7 @@ package io.quorate.testgroup;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.internal.DurableFiles;
@@ -120,8 +121,24 @@ final class Nodes<C, R, S extends AbstractTypedStateMachine<C, R>> {
                 .isPresent();
     }
 
+    /**
+     * The reachable voters if they are a majority, and otherwise none. A test may change the members, so the newest
+     * membership that a reachable replica knows counts.
+     */
+    List<Boot<C, R, S>> majority() {
+        List<Boot<C, R, S>> reachable = reachable();
+        List<NodeId> voters = reachable.stream()
+                .map(boot -> boot.status().membership())
+                .max(Comparator.comparingLong(Membership::version))
+                .map(Membership::voters)
+                .orElse(List.of());
+        List<Boot<C, R, S>> present =
+                reachable.stream().filter(boot -> voters.contains(boot.id())).toList();
+        return 2 * present.size() > voters.size() ? present : List.of();
+    }
+
     boolean hasMajority() {
-        return 2 * reachable().size() > all.size();
+        return !majority().isEmpty();
     }
 
     /**
@@ -129,10 +146,10 @@ final class Nodes<C, R, S extends AbstractTypedStateMachine<C, R>> {
      * told so, and elect another at once. They are not told earlier, since they try that only for a moment.
      */
     Optional<Boot<C, R, S>> findLeader() {
-        List<Boot<C, R, S>> reachable = reachable();
-        if (2 * reachable.size() <= all.size()) {
+        if (!hasMajority()) {
             return Optional.empty();
         }
+        List<Boot<C, R, S>> reachable = reachable();
         Boot<C, R, S> leader = null;
         long epoch = Long.MIN_VALUE;
         for (Boot<C, R, S> boot : reachable) {

@@ -200,7 +200,7 @@ public final class TestGroup<C, R, S extends AbstractTypedStateMachine<C, R>>
         return trial().leader();
     }
 
-    /** The reachable replicas other than the {@link #leader}, in order. */
+    /** The reachable members other than the {@link #leader}, in order. */
     public List<NodeId> followers() {
         return trial().followers();
     }
@@ -292,8 +292,8 @@ public final class TestGroup<C, R, S extends AbstractTypedStateMachine<C, R>>
      * Checks the group, and then releases its replicas, threads and folders, also if the check fails. Does nothing the
      * second time.
      *
-     * @throws AssertionError if a replica has failed, or if the states of the running replicas differ. They are
-     *     compared as by {@link GroupAdmin#digest}, after a {@link #heal}, if they are a majority
+     * @throws AssertionError if a replica has failed, or if the states of the running replicas differ or cannot be
+     *     written. They are compared as by {@link GroupAdmin#digest}, after a {@link #heal}, if they are a majority
      */
     @Override
     public void close() {

@@ -3,6 +3,7 @@ package io.quorate.testgroup;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.ProposalResult;
@@ -101,9 +102,10 @@ final class Trial<C, R, S extends AbstractTypedStateMachine<C, R>> implements Au
 
     synchronized List<NodeId> followers() {
         NodeId leader = leader();
+        Membership members = nodes.running(leader).status().membership();
         return nodes.reachable().stream()
                 .map(Boot::id)
-                .filter(id -> !id.equals(leader))
+                .filter(id -> !id.equals(leader) && members.contains(id))
                 .toList();
     }
 
@@ -184,10 +186,11 @@ final class Trial<C, R, S extends AbstractTypedStateMachine<C, R>> implements Au
         boolean isLeaderKnown = nodes.reachable().stream()
                 .anyMatch(boot -> boot.status().leader().isPresent());
         nodes.start(nodes.get(id));
-        if (!isLeaderKnown && nodes.hasMajority()) {
+        List<Boot<C, R, S>> voters = nodes.majority();
+        if (!isLeaderKnown && !voters.isEmpty()) {
             // Nobody misses a leader, so an election would wait for its timeout.
             Collections.max(
-                            nodes.reachable(),
+                            voters,
                             Comparator.comparingLong(
                                     boot -> nodes.get(boot.id()).decidedAtStop()))
                     .replica()

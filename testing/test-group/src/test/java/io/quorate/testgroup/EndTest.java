@@ -9,6 +9,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.runtime.group.ApplicationGroup;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -22,6 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class EndTest {
@@ -44,6 +48,26 @@ class EndTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("states differ", "node ");
         group.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aStateThatCannotBeWrittenFailsTheTest(int size) {
+        var group = Journal.groupOf(() -> new Journal(1) {
+                    @Override
+                    protected void save(DataOutputStream out) throws IOException {
+                        if (!lines.isEmpty()) {
+                            throw new IOException("planted");
+                        }
+                        super.save(out);
+                    }
+                })
+                .size(size);
+        join(group.client().submit("a"));
+
+        assertThatThrownBy(group::close)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("cannot be compared", "node ", "planted");
     }
 
     @Test
@@ -88,6 +112,11 @@ class EndTest {
         test.join();
         ended.join();
 
+        // A close waits for some threads only for a moment. The patience is shorter than the life of an idle thread.
+        Patience patience = new Patience();
+        while (threads.activeCount() > 0 && !patience.isOver()) {
+            Patience.pause();
+        }
         Thread[] left = new Thread[100];
         assertThat(List.of(Arrays.copyOf(left, threads.enumerate(left)))).isEmpty();
         assertThat(folders)

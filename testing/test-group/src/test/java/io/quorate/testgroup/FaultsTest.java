@@ -12,6 +12,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
+import io.quorate.api.ReadMode;
 import io.quorate.api.TypedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,9 +153,48 @@ class FaultsTest {
             assertThat(errorOf(client.submit("lost"))).isInstanceOf(ConsensusError.Timeout.class);
             assertThat(errorOf(client.query(Journal.COUNT))).isInstanceOf(ConsensusError.Timeout.class);
             assertThat(join(client.queryAt(written, Journal.COUNT)).value()).isEqualTo(1);
+            ReadMode stale = new ReadMode.Stale(Duration.ofDays(1));
+            assertThat(join(client.queryWithPosition(stale, Journal.COUNT)).value())
+                    .isEqualTo(1);
 
             group.heal();
             assertThat(join(client.submit("b"))).isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void removedMembersDoNotCountTowardTheMajority(String engine) {
+        try (var group = Journal.group().engine(engine).outageTimeout(Duration.ZERO)) {
+            NodeId last = group.leader();
+            for (NodeId node : group.followers()) {
+                join(group.replica(last).replica().admin().remove(node));
+                assertThat(group.followers()).doesNotContain(node);
+                group.stop(node);
+            }
+            join(group.client().submit("once hold 1"));
+
+            group.restart(last);
+            group.advance(Duration.ofSeconds(1));
+
+            assertThat(group.leader()).isEqualTo(last);
+            assertThat(group.read(Journal::copy)).containsExactly("hold@PT1S");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void learnersDoNotCountTowardTheMajority(String engine) {
+        try (var group = Journal.group().engine(engine).outageTimeout(Duration.ZERO)) {
+            List<NodeId> followers = group.followers();
+            join(group.replica(group.leader()).replica().admin().demote(followers.getFirst()));
+
+            group.stop(followers.getLast());
+
+            assertThatThrownBy(group::leader).hasMessageContaining("too few replicas");
+            assertThat(errorOf(group.client().submit("lost"))).isInstanceOf(ConsensusError.Timeout.class);
+            group.restart(followers.getLast());
+            assertThat(join(group.client().submit("a"))).isEqualTo(1);
         }
     }
 

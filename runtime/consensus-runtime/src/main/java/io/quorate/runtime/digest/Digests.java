@@ -169,12 +169,20 @@ public final class Digests implements AutoCloseable {
      * Compares some members of an idle group at this replica's position. Nobody is told the result, and no replica
      * stops for it.
      *
-     * @return completes with an empty value if one of them has given no sample of that position
+     * @return completes with an empty value if one of them has given no sample of that position. Fails with an
+     *     {@link IllegalStateException} if a state machine has thrown while it wrote its state
      */
     public CompletionStage<Optional<StateComparison>> compareIdle(Set<NodeId> members) {
         return onLoop(() -> rounds.ofIdleStates(members).thenCompose(outcome -> {
-            if (members.stream().anyMatch(member -> outcome.sampleOf(member).isEmpty())) {
-                return CompletableFuture.completedStage(Optional.empty());
+            for (NodeId member : members) {
+                Optional<Sample> sample = outcome.sampleOf(member);
+                if (sample.isEmpty()) {
+                    return CompletableFuture.completedStage(Optional.empty());
+                }
+                if (sample.get().isUnreadable()) {
+                    throw new IllegalStateException(
+                            "node " + member + ": " + sample.get().problem());
+                }
             }
             return withTables(verdicts(outcome).comparison()).thenApply(Optional::of);
         }));

@@ -12,6 +12,13 @@ import java.util.zip.CRC32C;
  */
 record Sample(int version, RejectedPositions rejected, Optional<Fingerprint> state, String problem) {
 
+    /** Begins the problem of a state whose own code has failed, as opposed to one that can have no digest. */
+    static final String UNREADABLE = "its state cannot be read: ";
+
+    boolean isUnreadable() {
+        return problem.startsWith(UNREADABLE);
+    }
+
     /**
      * The version of the application, or a negative number that stands for it and for a row of the library in its
      * state. So replicas that differ only in that row are not compared, also by earlier releases.

@@ -172,7 +172,7 @@ final class StateReader {
         Throwable failure = FutureFailure.of(thrown);
         LOG.warn("the state cannot be read for a digest", failure);
         spent(startNanos, Math.max(hash.size(), Math.max(cost.bytes(), FAILED_BYTES)));
-        return new Reading(Optional.empty(), "its state cannot be read: " + failure);
+        return new Reading(Optional.empty(), Sample.UNREADABLE + failure);
     }
 
     /** Ends the use of a snapshot, and waits for that. The caller is about to use the state. */
