@@ -182,7 +182,8 @@ public abstract class Replica implements AutoCloseable {
 
     /**
      * The engine that the builder or the config has named for a new group. If {@link #engine} runs another, name that
-     * one there, or {@linkplain GroupAdmin#changeEngine change the engine}.
+     * one there, or {@linkplain GroupAdmin#changeEngine change the engine}. A group of a {@link ReplicaNode} names the
+     * engine that runs.
      */
     public abstract String configuredEngine();
 

@@ -89,7 +89,7 @@ final class RunningNode extends ReplicaNode {
         this.self = self;
         this.transports = transports;
         this.defaultEngine = defaultEngine;
-        this.configured = new RunningReplica.Configured(defaultEngine, transports.name());
+        this.configured = new RunningReplica.Configured(null, transports.name());
         this.elections = ElectionThreads.ofNode(self);
     }
 

@@ -62,7 +62,7 @@ final class RunningReplica extends Replica {
     /**
      * The parts that the builder has named.
      *
-     * @param engine null if the builder of a node has named none
+     * @param engine null for a group of a {@link ReplicaNode}, whose engine need not be the node's default
      */
     record Configured(@Nullable String engine, String transport) {}
 
