@@ -27,7 +27,8 @@ import org.springframework.util.ReflectionUtils;
  * Lets a replica run a state machine that Spring has wrapped in proxies. Internal.
  *
  * <p>A proxy that can forward all calls of the replica is run as it is, with its advice. Otherwise, as for every typed
- * state machine, the replica runs the object behind it. That is refused if it would skip advice.
+ * state machine, the replica runs the object behind it. That is refused if it would skip advice. A proxy is also
+ * refused if it cannot forward a method that the application may call.
  *
  * @hidden
  */
@@ -54,6 +55,9 @@ public final class SpringProxies implements ProxyResolver {
         List<Advised> proxies = new ArrayList<>();
         for (Object each = given; each instanceof Advised proxy; each = inside(proxy)) {
             proxies.add(proxy);
+            if (AopUtils.isCglibProxy(proxy)) {
+                requireOverridable(proxy.getClass().getSuperclass(), calls);
+            }
         }
         if (proxies.stream().allMatch(proxy -> forwardsAll(proxy, calls, target.getClass()))) {
             return given;
@@ -124,6 +128,24 @@ public final class SpringProxies implements ProxyResolver {
                         && (AopUtils.isJdkDynamicProxy(proxy)
                                 || !Modifier.isFinal(AopUtils.getMostSpecificMethod(call, type)
                                         .getModifiers())));
+    }
+
+    /** A final method runs on the fields of the proxy, which are empty. The replica's own calls avoid that. */
+    private static void requireOverridable(Class<?> type, List<Method> calls) {
+        for (Method own : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
+            int modifiers = own.getModifiers();
+            if (Modifier.isFinal(modifiers)
+                    && !Modifier.isStatic(modifiers)
+                    && !Modifier.isPrivate(modifiers)
+                    && calls.stream()
+                            .noneMatch(call ->
+                                    AopUtils.getMostSpecificMethod(call, type).equals(own))) {
+                throw refusal(
+                        type,
+                        "cannot forward the final method %s, which would see an empty state; make the method private or not final (in Kotlin, open)"
+                                .formatted(own.getName()));
+            }
+        }
     }
 
     private static void requireNotSkipped(Advisor advisor, List<Method> calls, Class<?> type) {

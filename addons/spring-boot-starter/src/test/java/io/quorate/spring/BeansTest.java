@@ -28,6 +28,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -209,6 +210,27 @@ class BeansTest {
     }
 
     @Test
+    void finalMethodThatWouldReadTheProxysOwnFieldsIsRefused() {
+        application
+                .withUserConfiguration(InheritsFinalQuery.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll(InheritsFinalQuery.class.getName(), "final method twice"));
+    }
+
+    @Test
+    void finalMethodsThatNoCallOfASubclassProxyReachesAreAccepted() {
+        Sum withInterfaces = new WithFinalQuery();
+        Sum withFinalCommand = new WithFinalCommand();
+
+        assertThat(new SpringProxies().resolve((StateMachine) watched(withInterfaces, "sum", false)))
+                .isSameAs(withInterfaces);
+        assertThat(new SpringProxies().resolve((StateMachine) watched(withFinalCommand, "sum", true)))
+                .isSameAs(withFinalCommand);
+    }
+
+    @Test
     void proxyOfManyObjectsIsRefused() {
         application
                 .withUserConfiguration(Prototype.class)
@@ -290,6 +312,18 @@ class BeansTest {
                             .containsEntry("transport", "thrift")
                             .containsEntry("transportTls", false);
                 });
+    }
+
+    @Test
+    void groupOfANodeMayHaveAnotherEngineThanTheDefault() {
+        application.withBean(GroupStateMachines.class, () -> group -> new Sum()).run(context -> {
+            Replica added =
+                    context.getBean(ReplicaNode.class).add(7, Member.voters(address), new Sum(), "paxos", Map.of());
+
+            assertThat(ReplicaJson.details(added))
+                    .containsEntry("configuredEngine", "paxos")
+                    .doesNotContainKey("engineAdvice");
+        });
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -397,6 +431,22 @@ class BeansTest {
 
     @Scope(scopeName = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
     static class Prototype extends Sum {}
+
+    static class WithFinalQuery extends Sum {
+        final long twice() {
+            return 2 * sum();
+        }
+    }
+
+    @Repository
+    static class InheritsFinalQuery extends WithFinalQuery {}
+
+    static class WithFinalCommand extends Sum {
+        @Override
+        protected final Long execute(Long number) {
+            return number;
+        }
+    }
 
     static class WithTransactionalQuery extends Sum {
         @Transactional
