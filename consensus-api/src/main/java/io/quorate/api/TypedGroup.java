@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the type of commands
  * @param <R> the type of results
  */
+// NullAway does not follow the nullable type argument of the queries without an argument.
+@SuppressWarnings("NullAway")
 public interface TypedGroup<C, R> {
 
     /**
@@ -45,10 +47,7 @@ public interface TypedGroup<C, R> {
      */
     CompletionStage<R> submit(String key, C command);
 
-    /**
-     * As {@link #submit(Object)}, with the type of result that the command names. A command that is no {@code C} fails
-     * with {@link ConsensusError.Invalid}.
-     */
+    /** As {@link #submit(Object)}, with the command's type of result. What is no {@code C} fails as invalid. */
     // The codec refuses what is no C, and the command's declaration promises a T.
     @SuppressWarnings("unchecked")
     default <T> CompletionStage<T> call(Command<T> command) {
@@ -74,8 +73,6 @@ public interface TypedGroup<C, R> {
     <A extends @Nullable Object, V> CompletionStage<V> query(NamedQuery<A, V> query, A argument);
 
     /** As {@link #query(NamedQuery, Object)}, for a query without an argument. */
-    // NullAway does not follow a nullable type argument.
-    @SuppressWarnings("NullAway")
     default <V> CompletionStage<V> query(NamedQuery<@Nullable Void, V> query) {
         return query(query, null);
     }
@@ -90,7 +87,6 @@ public interface TypedGroup<C, R> {
     }
 
     /** As {@link #queryWithPosition(NamedQuery, Object)}, for a query without an argument. */
-    @SuppressWarnings("NullAway")
     default <V> CompletionStage<Positioned<V>> queryWithPosition(NamedQuery<@Nullable Void, V> query) {
         return queryWithPosition(ReadMode.LINEARIZABLE, query, null);
     }
@@ -103,7 +99,6 @@ public interface TypedGroup<C, R> {
             ReadMode mode, NamedQuery<A, V> query, A argument);
 
     /** As {@link #queryWithPosition(ReadMode, NamedQuery, Object)}, for a query without an argument. */
-    @SuppressWarnings("NullAway")
     default <V> CompletionStage<Positioned<V>> queryWithPosition(ReadMode mode, NamedQuery<@Nullable Void, V> query) {
         return queryWithPosition(mode, query, null);
     }
@@ -116,7 +111,6 @@ public interface TypedGroup<C, R> {
             Position position, NamedQuery<A, V> query, A argument);
 
     /** As {@link #queryAt(Position, NamedQuery, Object)}, for a query without an argument. */
-    @SuppressWarnings("NullAway")
     default <V> CompletionStage<Positioned<V>> queryAt(Position position, NamedQuery<@Nullable Void, V> query) {
         return queryAt(position, query, null);
     }
