@@ -18,6 +18,7 @@ final class SimFile {
     static final int SECTOR = 512;
 
     private static final byte[] NOTHING = new byte[0];
+    private static final byte[] ZEROS = new byte[4096];
 
     private byte[] data = NOTHING;
     private int size;
@@ -81,8 +82,8 @@ final class SimFile {
         if (stored > 0) {
             target.put(data, offset, stored);
         }
-        for (int i = stored; i < length; i++) {
-            target.put((byte) 0);
+        for (int at = stored; at < length; at += ZEROS.length) {
+            target.put(ZEROS, 0, Math.min(ZEROS.length, length - at));
         }
         return length;
     }

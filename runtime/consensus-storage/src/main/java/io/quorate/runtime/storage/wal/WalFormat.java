@@ -3,6 +3,7 @@ package io.quorate.runtime.storage.wal;
 import io.quorate.runtime.support.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.UUID;
 
 /**
@@ -68,6 +69,8 @@ public final class WalFormat {
     private static final int RECORD_LSN_AT = 16;
 
     private static final String SEGMENT_SUFFIX = ".wal";
+
+    private static final byte[] ZERO_SECTOR = new byte[SECTOR];
 
     private WalFormat() {}
 
@@ -209,16 +212,12 @@ public final class WalFormat {
         return buffer.getLong(at + RECORD_LSN_AT);
     }
 
-    /** Whether all bytes from {@code from} (inclusive) to {@code to} (exclusive) are zero. */
+    /** Whether a buffer of {@link #allocate} has only zeros from {@code from} (inclusive) to {@code to} (exclusive). */
     static boolean isZero(ByteBuffer buffer, int from, int to) {
-        int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
-            if (buffer.getLong(at) != 0) {
-                return false;
-            }
-        }
-        for (; at < to; at++) {
-            if (buffer.get(at) != 0) {
+        for (int at = from; at < to; at += SECTOR) {
+            int length = Math.min(SECTOR, to - at);
+            int start = buffer.arrayOffset() + at;
+            if (!Arrays.equals(buffer.array(), start, start + length, ZERO_SECTOR, 0, length)) {
                 return false;
             }
         }
