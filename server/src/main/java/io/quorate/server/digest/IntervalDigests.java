@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Digests of a replica's state at positions that are the same on every replica: multiples of an interval. The apply
  * thread takes a view of the state, and a worker hashes it.
  *
- * <p>Hashing may use at most 2 % of the time. If it needs more, only every second, fourth, eighth ... multiple is used.
+ * <p>Hashing may use about 2 % of the time. If it needs more, only every second, fourth, eighth ... multiple is used.
  * Slow and fast replicas still have positions in common, since a position that is used at a wider spacing is also used
  * at every narrower one.
  */
@@ -90,9 +90,11 @@ public final class IntervalDigests implements DigestPositions {
         long idle = now - startNanos;
         if (busy || idle < IDLE_PARTS * tookNanos) {
             step = Math.min(2 * step, STEP_MAX);
-            return;
-        }
-        if (step > 1 && idle > 4 * IDLE_PARTS * tookNanos) {
+            // Replicas with a wider spacing use this position, and a comparison needs them all.
+            if (busy || step == STEP_MAX || position % (interval * step) != 0) {
+                return;
+            }
+        } else if (step > 1 && idle > 4 * IDLE_PARTS * tookNanos) {
             step /= 2;
         }
         startNanos = now;

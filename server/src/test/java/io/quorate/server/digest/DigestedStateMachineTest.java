@@ -144,23 +144,42 @@ class DigestedStateMachineTest {
         VersionedStore store = new VersionedStore(new FakeKvStore());
         IntervalDigests digests = new IntervalDigests(INTERVAL, store::view, work::add, clock::get);
 
-        digests.reached(10);
+        digests.reached(20);
         clock.addAndGet(100);
         work.remove(0).run();
-        digests.reached(20);
+        digests.reached(30);
         assertThat(work).as("50 times 100 have not passed").isEmpty();
         clock.addAndGet(5_000);
-        digests.reached(30);
+        digests.reached(50);
         assertThat(work).as("no multiple of the doubled step").isEmpty();
-        digests.reached(40);
-        assertThat(work).hasSize(1);
         digests.reached(60);
+        digests.reached(80);
+        assertThat(work).as("one at a time").hasSize(1);
         clock.addAndGet(1);
         work.remove(0).run();
         clock.addAndGet(1_000);
-        digests.reached(80);
-        work.remove(0).run();
         digests.reached(100);
-        assertThat(digests.recent()).containsOnlyKeys(10L, 40L, 80L);
+        digests.reached(120);
+        work.remove(0).run();
+
+        assertThat(digests.recent()).containsOnlyKeys(20L, 60L, 120L);
+    }
+
+    /** While a state grows, each replica would otherwise pass over just the positions that its peers use. */
+    @Test
+    void aReplicaThatWidensItsStepStillUsesThePositionsOfTheWiderOne() {
+        List<Runnable> work = new ArrayList<>();
+        VersionedStore store = new VersionedStore(new FakeKvStore());
+        IntervalDigests digests = new IntervalDigests(INTERVAL, store::view, work::add, clock::get);
+
+        for (long position = INTERVAL; position <= 320; position += INTERVAL) {
+            digests.reached(position);
+            if (!work.isEmpty()) {
+                clock.addAndGet(position);
+                work.remove(0).run();
+            }
+        }
+
+        assertThat(digests.recent()).containsOnlyKeys(10L, 20L, 40L, 80L, 160L, 320L);
     }
 }
