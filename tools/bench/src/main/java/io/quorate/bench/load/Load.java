@@ -43,6 +43,7 @@ public final class Load implements AutoCloseable {
     private final Outcomes outcomes = new Outcomes();
     private final Thread driver;
     private volatile boolean stopping;
+    private volatile boolean isDriverInTarget;
     private volatile @Nullable Throwable error;
 
     private Load(Target target, int slots, int perSecond) {
@@ -165,7 +166,7 @@ public final class Load implements AutoCloseable {
                 target.awaitReady();
             }
             for (; waiting > 0 && !stopping; waiting--) {
-                idle.remove().begin(System.nanoTime());
+                beginUnlessStopping(idle.remove(), System.nanoTime());
             }
             target.flush();
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
@@ -194,8 +195,18 @@ public final class Load implements AutoCloseable {
                 target.flush();
                 call = idle.take();
             }
-            call.begin(due);
+            beginUnlessStopping(call, due);
         }
+    }
+
+    private void beginUnlessStopping(Call call, long dueNanos) {
+        isDriverInTarget = true;
+        if (stopping) {
+            idle.add(call);
+        } else {
+            call.begin(dueNanos);
+        }
+        isDriverInTarget = false;
     }
 
     /** How many outcomes can come at once: all that a closed loop has in flight. */
@@ -226,7 +237,10 @@ public final class Load implements AutoCloseable {
      */
     public void stop() throws InterruptedException {
         close();
-        driver.join();
+        if (!driver.join(target.timeout())) {
+            driver.interrupt();
+            driver.join();
+        }
         long deadline = System.nanoTime() + target.timeout().toNanos();
         for (int inFlight = slots; inFlight > 0; inFlight--) {
             if (idle.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS) == null) {
@@ -241,6 +255,9 @@ public final class Load implements AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        driver.interrupt();
+        // An engine may write on its caller's thread, where an interrupt would close the file.
+        if (!isDriverInTarget) {
+            driver.interrupt();
+        }
     }
 }

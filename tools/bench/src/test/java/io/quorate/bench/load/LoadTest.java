@@ -9,7 +9,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class LoadTest {
@@ -54,6 +56,27 @@ class LoadTest {
         assertThat(load.outcomes().done()).isEqualTo(2);
         assertThat(stop(load, Outcome.DONE)).isEqualTo(3);
         assertThat(load.outcomes().failures()).isZero();
+    }
+
+    @Test
+    void aStopDoesNotInterruptTheTarget() throws Exception {
+        Semaphore release = new Semaphore(0);
+        AtomicBoolean wasInterrupted = new AtomicBoolean();
+        Load load = Load.closed(
+                call -> {
+                    held.add(call);
+                    release.acquireUninterruptibly();
+                    wasInterrupted.set(Thread.currentThread().isInterrupted());
+                    return null;
+                },
+                1);
+        awaitHeld(1);
+
+        load.close();
+        release.release();
+
+        assertThat(stop(load, Outcome.DONE)).isOne();
+        assertThat(wasInterrupted).isFalse();
     }
 
     @Test
