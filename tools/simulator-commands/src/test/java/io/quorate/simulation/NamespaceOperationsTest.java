@@ -40,14 +40,16 @@ class NamespaceOperationsTest {
                         Stream.of(LastingCondition.values()).map(condition -> arguments(operation, condition)));
     }
 
-    /** Each pair has other links, and runs on both engines. */
+    /** Each pair has other links. Under each condition, the move runs on one engine and the drain on the other. */
     @Seeded
     @ParameterizedTest
     @MethodSource("moves")
     void aMoveEnds(NamespaceOperation operation, LastingCondition condition, Seeds seeds) throws IOException {
+        int links = Math.floorMod((operation + " " + condition).hashCode(), 1_000);
+        int parity = condition.ordinal() + (operation == NamespaceOperation.MOVE ? 0 : 1);
         seeds.each(
-                Math.floorMod((operation + " " + condition).hashCode(), 1_000),
-                2,
+                links + (links + parity) % 2,
+                WorldRange.IS_SOAK ? 2 : 1,
                 seed -> check(new Plan(engine(seed), operation, condition, seed / 2 % 2 == 0), seed));
     }
 

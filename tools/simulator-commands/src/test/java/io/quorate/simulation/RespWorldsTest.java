@@ -4,6 +4,7 @@ import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.resp.RespWorlds;
+import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Metric;
@@ -12,12 +13,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Redis commands behave like their model under all faults, and the model finds mistakes. */
 @Tag("slow")
@@ -27,6 +27,8 @@ class RespWorldsTest {
 
     /** A search ends with the first world that shows what it is for. */
     private static final int SEARCHED_WORLDS = 300;
+
+    private static final String THREE_LEVELS = "a tree of three levels";
 
     /** In this world, the leader corrects the time while an entry of a stream is pending. */
     private static final long SEED_OF_A_CORRECTED_TIME = 99;
@@ -181,20 +183,26 @@ class RespWorldsTest {
                         "a read outside the log",
                         "a retry",
                         "an element that was put back");
-        assertSomeWorld(reports, report -> report.levels() >= 3);
-        assertSomeWorld(reports, report -> report.seen().contains("a parcel that a deletion has voided"));
-        assertSomeWorld(reports, report -> report.seen().contains("a parcel that was taken back"));
-        assertSomeWorld(reports, report -> report.seen().contains("a move that stays without its client"));
     }
 
-    /** For what few worlds show, so that this may have to search further ones. */
-    private static void assertSomeWorld(List<RespWorlds.Report> known, Predicate<RespWorlds.Report> shows) {
-        Optional<RespWorlds.Report> first = LongStream.rangeClosed(1, SEARCHED_WORLDS)
-                .mapToObj(seed -> seed <= known.size() ? known.get((int) seed - 1) : RespWorlds.run(seed))
-                .filter(report -> shows.test(report) || report.failure().isPresent())
-                .findFirst();
-        assertThat(first)
-                .hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
+    /** Cases that few worlds have, so the seed of one is kept. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                THREE_LEVELS,
+                "a parcel that a deletion has voided",
+                "a parcel that was taken back",
+                "a move that stays without its client"
+            })
+    void aRareCaseIsThatOfTheModel(String rare) throws Exception {
+        KnownSeeds.of(RespWorldsTest.class).find("the case of " + rare, SEARCHED_WORLDS, seed -> {
+            RespWorlds.Report report = RespWorlds.run(seed);
+            assertThat(report.failure()).as("seed %d", seed).isEmpty();
+            boolean hasIt = rare.equals(THREE_LEVELS)
+                    ? report.levels() >= 3
+                    : report.seen().contains(rare);
+            return hasIt ? Optional.of(rare) : Optional.empty();
+        });
     }
 
     @Test

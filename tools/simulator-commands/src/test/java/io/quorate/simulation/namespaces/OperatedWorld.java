@@ -122,7 +122,8 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
             return first.running(() -> world)
                     .operating(world, plan.condition)
                     .run(seed)
-                    .failure();
+                    .failure()
+                    .map(rule -> rule + "; the namespace: " + world.describe());
         } finally {
             DurableFiles.deleteTree(directory);
         }
@@ -208,7 +209,7 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
                         && entry.getReady()
                         && entry.getPhase() == Namespace.Phase.SETTLED)
                 .isPresent();
-        return isSettled ? Optional.empty() : Optional.of("the namespace is on " + planned + ": " + describe());
+        return isSettled ? Optional.empty() : Optional.of("the namespace is on " + planned);
     }
 
     private String describe() {
