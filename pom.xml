@@ -153,10 +153,12 @@
     <skipTests>false</skipTests>
     <!-- The tags of the tests that do not run; see docs/internals/TESTING.md. -->
     <excludedGroups>slow,soak</excludedGroups>
-    <!-- How many JVMs run a module's tests side by side: usually, and where most tests wait for
-      nodes. Each JVM must load and compile the product again, which pays off only for slow tests. -->
+    <!-- How many JVMs run a module's tests side by side: usually, where most tests wait for nodes,
+      and in it-tests, beside which no other module runs. Each JVM must load and compile the product
+      again, which pays off only for slow tests. -->
     <test.forks>1</test.forks>
     <test.forks.nodes>2</test.forks.nodes>
+    <test.forks.last>2</test.forks.last>
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
@@ -1075,6 +1077,7 @@
         <excludedGroups>soak</excludedGroups>
         <test.forks>2</test.forks>
         <test.forks.nodes>3</test.forks.nodes>
+        <test.forks.last>5</test.forks.last>
       </properties>
     </profile>
     <profile>

@@ -16,7 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.forks>${test.forks.nodes}</test.forks>
+    <test.forks>${test.forks.last}</test.forks>
     <test.threads>true</test.threads>
     <quorate.bank.kills>1</quorate.bank.kills>
   </properties>

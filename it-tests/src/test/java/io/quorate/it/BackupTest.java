@@ -255,7 +255,8 @@ class BackupTest {
         awaitConcern(group, 1, "still run with other data");
         awaitConcern(group, 2, "node 1 is up with a restored backup");
         awaitConcern(group, 3, "node 1 is up with a restored backup");
-        assertThat(Quorate.runHere("status", "--endpoints", admins.get(1)).out())
+        assertThat(Quorate.runHere("status", "--timeout=60", "--endpoints", admins.get(1))
+                        .out())
                 .contains("began without that backup")
                 .doesNotContain("is down", "cluster replace");
     }

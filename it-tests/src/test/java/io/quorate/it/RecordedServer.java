@@ -185,7 +185,8 @@ final class RecordedServer {
                 assertThat(redis.xrange(part + ":stream", "-", "+")).hasToString("[7-1 {field=value}]");
                 assertThatThrownBy(() -> redis.get("foreign")).hasMessageStartingWith("NOPERM");
             }
-            assertThat(etcd(cluster, 1, namespace, "range", "{'key':'%s'}".formatted(base64(part))))
+            // At the same node, since each node hashes the password anew.
+            assertThat(etcd(cluster, 3, namespace, "range", "{'key':'%s'}".formatted(base64(part))))
                     .contains("\"value\":\"" + base64(namespace));
         }
     }
