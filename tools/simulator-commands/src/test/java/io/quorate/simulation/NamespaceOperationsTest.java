@@ -46,7 +46,8 @@ class NamespaceOperationsTest {
     @MethodSource("moves")
     void aMoveEnds(NamespaceOperation operation, LastingCondition condition, Seeds seeds) throws IOException {
         int links = Math.floorMod((operation + " " + condition).hashCode(), 1_000);
-        int parity = condition.ordinal() + (operation == NamespaceOperation.MOVE ? 0 : 1);
+        int parity =
+                List.of(LastingCondition.values()).indexOf(condition) + (operation == NamespaceOperation.MOVE ? 0 : 1);
         seeds.each(
                 links + (links + parity) % 2,
                 WorldRange.IS_SOAK ? 2 : 1,
