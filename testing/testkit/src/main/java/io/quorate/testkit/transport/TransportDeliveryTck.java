@@ -129,8 +129,10 @@ abstract class TransportDeliveryTck extends TransportFixture {
         one.start();
         two.start();
         introduce(one, two);
-        await("a hundred rounds", () -> {
-            if (count.get() == 0) {
+        // Any envelope may be lost, as while the way back still connects, and then the rounds end.
+        AtomicInteger polls = new AtomicInteger();
+        await("fifty rounds", () -> {
+            if (polls.getAndIncrement() % 100 == 0) {
                 one.send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
             }
             return count.get() >= 50;
