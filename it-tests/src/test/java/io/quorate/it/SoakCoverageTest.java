@@ -34,6 +34,7 @@ class SoakCoverageTest {
             "OverloadSimulationTest#noCallIsRefusedLateAfterALull",
             "PaxosLinksTest#aFollowerOnAThinLinkFetchesLargeValuesOnce",
             "RaftLinksTest#aVoterLetsTheCandidateThatItSupportsGoFirst",
+            "RespWorldsTest#aRareCaseIsThatOfTheModel",
             "RespWorldsTest#idleTimesOfStreamsFollowACorrectionOfTheTime");
 
     @Test
