@@ -58,7 +58,8 @@ public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
     /**
      * The next page of entries; an empty list after the last page. The future may fail with a
      * {@link KvClientException}. {@link KvClientException#isConflict} is true if the version is no longer retained; if
-     * no node delivered entries in time, the code is that of the last failure. Later calls then fail in the same way.
+     * no node delivered entries in time, the code is that of the last refusal, or of the silence if no node refused.
+     * Later calls then fail in the same way.
      *
      * @throws IllegalStateException if the previous call has not completed
      */

@@ -57,6 +57,12 @@ final class ScanPages {
     /** The number of streams that have failed since the last page arrived. */
     private int failedAttempts;
 
+    /**
+     * The last refusal since the last page arrived; null if there was none. It says more than a later silence, since
+     * the timeout may leave the last attempt no time for its answer.
+     */
+    private @Nullable KvClientException lastRefusal;
+
     /** The future that the user is waiting for; null if the user is not waiting. */
     private @Nullable CompletableFuture<List<KvEntry>> pending;
 
@@ -219,6 +225,7 @@ final class ScanPages {
             receivedPage = true;
             refusals.clear();
             failedAttempts = 0;
+            lastRefusal = null;
             if (pending != null && (complete || page.getEntriesCount() > 0)) {
                 waiting = pending;
                 pending = null;
@@ -263,18 +270,23 @@ final class ScanPages {
         boolean ends = isFinal || !calls.followsLeader();
         Backoff backoff = calls.backoff(RetryPolicy.Operation.SCAN);
         long delayMillis;
+        KvClientException reported;
         synchronized (this) {
             if (!ends && pending == null) {
                 opening = false;
                 return;
             }
+            if (!error.isUnanswered()) {
+                lastRefusal = error;
+            }
+            reported = isFinal || lastRefusal == null ? error : lastRefusal;
             failedAttempts++;
             ends |= timedOut || isTimedOut() || !backoff.allowsRetry(failedAttempts);
             long nanosLeft = waitingSinceNanos + calls.timeoutNanos() - System.nanoTime();
             delayMillis = Math.min(backoff.delayMillis(failedAttempts), TimeUnit.NANOSECONDS.toMillis(nanosLeft) + 1);
         }
         if (ends) {
-            end(error);
+            end(reported);
             return;
         }
         calls.pause(delayMillis).whenComplete((over, closed) -> {

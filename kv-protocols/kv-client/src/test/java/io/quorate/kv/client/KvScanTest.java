@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -217,13 +218,22 @@ class KvScanTest {
     }
 
     @Test
-    void timeoutEndsTheScanWithTheLastFailure() {
-        withGrowingTimeout(KvScanTest::isRefusedSeveralTimes);
+    void timeoutEndsTheScanWithTheLastRefusal() {
+        withGrowingTimeout(timeout -> isRefused(Integer.MAX_VALUE, timeout));
     }
 
-    private static boolean isRefusedSeveralTimes(Duration timeout) {
+    @Test
+    void attemptThatTheTimeoutCutsShortDoesNotHideARefusal() {
+        withGrowingTimeout(timeout -> isRefused(1, timeout));
+    }
+
+    /** Scans at a node that refuses so many streams, and is then silent; false if there was no time for a retry. */
+    private static boolean isRefused(int refusals, Duration timeout) {
+        AtomicInteger left = new AtomicInteger(refusals);
         try (ScriptedNode node = ScriptedNode.scanned("node:1", (request, opened) -> {
-                    opened.fail(answer("NO_QUORUM"));
+                    if (left.getAndDecrement() > 0) {
+                        opened.fail(answer("NO_QUORUM"));
+                    }
                     return KvStream.NOTHING;
                 });
                 Calls calls = calls(timeout, node);
