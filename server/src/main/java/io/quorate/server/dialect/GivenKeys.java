@@ -1,6 +1,7 @@
 package io.quorate.server.dialect;
 
 import io.quorate.api.internal.TypedText;
+import io.quorate.config.reader.ConfigSources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -82,7 +83,7 @@ final class GivenKeys {
                 Given value = take(key).orElseThrow();
                 Given before = left.put(renamed, value);
                 if (before != null && !before.text().equals(value.text())) {
-                    overridden.add(Translation.overridden(renamed, before.origin(), value.origin()));
+                    overridden.add(ConfigSources.overridden(renamed, before.origin(), value.origin()));
                 }
             }
         }
