@@ -215,6 +215,13 @@ public abstract class Replica implements AutoCloseable {
     public abstract Optional<ConsensusError> failure();
 
     /**
+     * Waits until this replica is closed. Its threads keep no JVM alive, so a {@code main} method ends with this call.
+     *
+     * @throws ConsensusException with its {@link #failure}, if it stops by itself; it must still be closed
+     */
+    public abstract void awaitStop() throws InterruptedException;
+
+    /**
      * Why commands would fail at this replica even while a linearizable {@link #read} succeeds; empty if it knows no
      * reason. A health check asks for both. What stops only {@link #submit} counts once that has been called. Never
      * blocks.

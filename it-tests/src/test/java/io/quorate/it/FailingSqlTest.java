@@ -1,6 +1,5 @@
 package io.quorate.it;
 
-import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -109,8 +108,7 @@ class FailingSqlTest {
 
             assertThatThrownBy(() -> group.submit(1, "b")).cause().isNotInstanceOf(CommandFailedException.class);
 
-            await(() -> group.replica(1).failure().isPresent());
-            assertThat(group.replica(1).failure().orElseThrow().message()).contains("SQLITE_CORRUPT");
+            assertThatThrownBy(group.replica(1)::awaitStop).hasMessageContaining("SQLITE_CORRUPT");
         }
     }
 }

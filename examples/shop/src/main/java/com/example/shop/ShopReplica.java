@@ -3,7 +3,6 @@ package com.example.shop;
 import io.quorate.api.Replica;
 import io.quorate.config.ReplicaConfig;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Runs one replica, until its process is stopped or the replica fails. */
 final class ShopReplica {
@@ -11,9 +10,6 @@ final class ShopReplica {
     static void main() throws InterruptedException {
         Replica replica = ReplicaConfig.load(Path.of("shop.toml")).replica(new Shop()).start();
         Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
-        while (replica.failure().isEmpty()) {
-            Thread.sleep(Duration.ofSeconds(1));
-        }
-        throw replica.failure().orElseThrow().asException();
+        replica.awaitStop();
     }
 }

@@ -17,7 +17,7 @@ public final class BankReplica {
         Replica replica =
                 start(Integer.parseInt(arguments[0]), members, Path.of(arguments[1]), arguments[2]);
         Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
-        Thread.currentThread().join();
+        replica.awaitStop();
     }
 
     static Replica start(int number, List<Member> members, Path folder, String clientPort) {

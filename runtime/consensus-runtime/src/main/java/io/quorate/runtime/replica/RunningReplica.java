@@ -57,7 +57,8 @@ final class RunningReplica extends Replica {
     /** How long {@link #close} waits for the transfer of leadership, and for submitted commands. */
     private static final Duration CLOSE_STEP_MAX = Duration.ofSeconds(3);
 
-    private static final long POLL_MILLIS = 5;
+    private static final long LEADER_POLL_MILLIS = 5;
+    private static final long STOP_POLL_MILLIS = 100;
 
     /**
      * The parts that the builder has named.
@@ -256,7 +257,7 @@ final class RunningReplica extends Replica {
             if (System.nanoTime() - start > timeout.toNanos()) {
                 throw new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(explain()));
             }
-            Thread.sleep(POLL_MILLIS);
+            Thread.sleep(LEADER_POLL_MILLIS);
         }
     }
 
@@ -297,6 +298,17 @@ final class RunningReplica extends Replica {
     @Override
     public Optional<ConsensusError> failure() {
         return sessions.failure().or(() -> engine.status().failure());
+    }
+
+    @Override
+    public void awaitStop() throws InterruptedException {
+        while (failure().isEmpty() && parts.areOpen()) {
+            Thread.sleep(STOP_POLL_MILLIS);
+        }
+        Optional<ConsensusError> failure = failure();
+        if (failure.isPresent()) {
+            throw failure.get().asException();
+        }
     }
 
     @Override

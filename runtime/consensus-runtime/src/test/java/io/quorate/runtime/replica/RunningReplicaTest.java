@@ -2,6 +2,7 @@ package io.quorate.runtime.replica;
 
 import static io.quorate.runtime.session.LeaderRig.fake;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.ConsensusEngine;
@@ -111,6 +112,21 @@ class RunningReplicaTest {
         assertThat(replica().read(ReadMode.LEASE, () -> "state")).isCompletedWithValue("state");
 
         assertThat(asked).containsExactly(ReadMode.LEASE, ReadMode.LINEARIZABLE);
+    }
+
+    @Test
+    void theStopIsAwaitedUntilTheReplicaIsClosedOrFails() {
+        parts.add(() -> {});
+        Replica replica = replica();
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(replica::awaitStop).as("it waits").isInstanceOf(InterruptedException.class);
+
+        failure = Optional.of(new ConsensusError.Corrupt("log", 7, "torn"));
+        assertThatThrownBy(replica::awaitStop).hasMessageContaining("torn");
+
+        failure = Optional.empty();
+        replica.close();
+        assertThatCode(replica::awaitStop).doesNotThrowAnyException();
     }
 
     @Test
