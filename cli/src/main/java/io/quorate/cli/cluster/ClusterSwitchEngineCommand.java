@@ -104,7 +104,8 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
                     .flatMap(node -> EngineText.progress(node, after.generation()).stream())
                     .toList();
             steps.stream().filter(shown::add).forEach(err()::println);
-            if (steps.isEmpty() || !deadline.pause(PAUSE_MILLIS)) {
+            boolean isDone = steps.isEmpty() && !nodes.replies().isEmpty();
+            if (isDone || !deadline.pause(PAUSE_MILLIS)) {
                 return nodes;
             }
         }

@@ -131,9 +131,9 @@ class ClusterCommandTest {
 
             Cli again = cluster.cluster("switch-engine", "paxos", "--set", "quorum=simple:2,2", "--json");
             assertThat(again.out()).contains("\"changed\":false", "\"pending\":[]");
+            TestNodes.await(() -> cluster.cluster("status").out().contains("healthy: "));
             assertThat(cluster.cluster("status").out())
                     .contains(
-                            "healthy: ",
                             "engine paxos, generation 1",
                             "with the engine raft in the config, but paxos runs",
                             " without TLS",
