@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -179,7 +180,7 @@ class DigestsTest {
             join(nodes.submit(1, 7, "a"));
             nodes.awaitSleep();
 
-            assertThat(join(nodes.replica(2, 7).admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(nodes.replica(2, 7));
             for (int id = 1; id <= 3; id++) {
                 assertThat(nodes.node(id).status().asleep()).isOne();
             }

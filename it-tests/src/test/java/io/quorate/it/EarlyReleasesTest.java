@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static io.quorate.it.RecordedApplication.ENGINES;
 import static io.quorate.it.RecordedApplication.LIMITS;
 import static io.quorate.it.RecordedApplication.MEMBERS;
@@ -166,7 +167,7 @@ class EarlyReleasesTest {
         assertThat(submit(replica, "in-snapshot")).isEqualTo("in-snapshot;");
         assertThat(submit(replica, "in-log")).isEqualTo(RECORDED_NOTES);
         assertThat(submit(replica, "new")).isEqualTo(RECORDED_NOTES + "new;");
-        assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+        awaitEqualStates(replica);
     }
 
     private static String submit(Replica replica, String note) {

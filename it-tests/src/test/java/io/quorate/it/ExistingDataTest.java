@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,7 +71,7 @@ class ExistingDataTest {
 
             assertThat(group.submit(3, "b")).isEqualTo("oldab");
             assertThat(group.texts()).containsExactly("oldab", "oldab", "oldab");
-            assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(group.replica(1));
         }
     }
 

@@ -5,6 +5,7 @@ import static io.quorate.it.Brittle.withoutSnapshots;
 import static io.quorate.it.BrittleGroup.rejectionOf;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,7 +101,7 @@ class FailedCommandTest {
                     join(group.replica(id).admin().snapshot());
                 }
             }
-            assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(group.replica(1));
         }
     }
 

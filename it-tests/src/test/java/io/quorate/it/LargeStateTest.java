@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.BackgroundSave;
@@ -113,7 +114,7 @@ class LargeStateTest {
             Path backup = Path.of(arguments[0], "backup");
             try (ReplicaGroup group = new ReplicaGroup(Path.of(arguments[0]), "raft", "inmemory", any -> any)) {
                 assertThat(startAndSubmit(group, 1)).isEqualTo("1");
-                assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+                awaitEqualStates(group.replica(1));
                 join(group.replica(1).admin().backup(backup));
                 group.stop(1);
                 assertThat(startAndSubmit(group, 1)).isEqualTo("2");

@@ -1,5 +1,9 @@
 package io.quorate.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Replica;
+import io.quorate.api.StateComparison;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -14,6 +18,16 @@ final class Polling {
 
     static void await(BooleanSupplier condition) {
         await("a condition", condition);
+    }
+
+    /** Asks again while a member is too slow to answer, and fails at once if a state differs. */
+    static void awaitEqualStates(Replica replica) {
+        await("the digests of all members", () -> {
+            StateComparison states =
+                    replica.admin().digest().toCompletableFuture().join();
+            assertThat(states.differing()).as("%s", states).isEmpty();
+            return states.isEqual();
+        });
     }
 
     static void await(String what, BooleanSupplier condition) {

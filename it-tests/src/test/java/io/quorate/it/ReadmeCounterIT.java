@@ -113,7 +113,8 @@ class ReadmeCounterIT {
         Path machine = Files.createDirectory(directory.resolve("host" + id));
         Files.writeString(machine.resolve("counter.toml"), config);
         Files.createSymbolicLink(machine.resolve("tls"), directory.resolve("keys/tls"));
-        return network.java(machine, Map.of("QUORATE_NODE", "" + id), arguments);
+        // Three cold JVMs beside other tests may need longer than usual for their first command.
+        return network.java(machine, Map.of("QUORATE_NODE", "" + id, "QUORATE_SUBMIT_TIMEOUT", "2m"), arguments);
     }
 
     private String config(int index) {

@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,8 +73,7 @@ final class RecordedDatabases {
                 assertThat(join(client.submit("in-snapshot", "a"))).isEqualTo("initial;a");
                 assertThat(join(client.submit("in-log", "b"))).isEqualTo("initial;ab");
                 assertThat(join(client.submit("c"))).isEqualTo("initial;abc");
-                assertThat(join(running.replicas.get(0).admin().digest()).isEqual())
-                        .isTrue();
+                awaitEqualStates(running.replicas.get(0));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -61,7 +62,7 @@ class ReleasedGroupsTest {
         try (Replica first = NotesProcess.start(1, account, two);
                 Replica second = NotesProcess.start(2, new Account(), two)) {
             assertThat(join(first.typed(account).submit("next"))).isEqualTo("2");
-            assertThat(join(second.admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(second);
         }
     }
 
@@ -97,7 +98,7 @@ class ReleasedGroupsTest {
                             && kept.sessionRows().containsKey(MARK_KEY)
                             && rebuilt.sessionRows().containsKey(MARK_KEY));
             assertThat(join(second.read(rebuilt::text))).startsWith("ab");
-            assertThat(join(first.admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(first);
         }
     }
 }

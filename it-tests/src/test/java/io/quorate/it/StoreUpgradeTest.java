@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -95,7 +96,7 @@ class StoreUpgradeTest {
             join(shops.get(group.database(3)).store.migrated());
 
             assertThat(group.submit(3, "INSERT INTO t VALUES (4, 4)")).isEqualTo("true");
-            assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(group.replica(1));
         }
     }
 

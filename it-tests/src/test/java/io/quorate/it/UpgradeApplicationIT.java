@@ -3,6 +3,7 @@ package io.quorate.it;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.NodeCluster.lead;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -67,8 +68,7 @@ class UpgradeApplicationIT {
                                 .toCompletableFuture()
                                 .join())
                         .isEqualTo(expected.toString());
-                assertThat(replica.admin().digest().toCompletableFuture().join().isEqual())
-                        .isTrue();
+                awaitEqualStates(replica);
             }
         } finally {
             old.destroyForcibly().waitFor();
@@ -103,7 +103,7 @@ class UpgradeApplicationIT {
             old = mended.start();
             try (Replica replica = NotesProcess.start(2, new RecordedApplication.Notes(), arguments)) {
                 assertThat(submitAt(old, "old2")).isEqualTo("old1;bad;old2;");
-                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+                awaitEqualStates(replica);
             }
         } finally {
             old.destroyForcibly().waitFor();
@@ -126,7 +126,7 @@ class UpgradeApplicationIT {
             String result = submitAt(old, script);
             lead(replica, 2);
             assertThat(join(replica.typed(second).submit(script))).isEqualTo(result);
-            assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+            awaitEqualStates(replica);
             old.destroyForcibly().waitFor();
 
             try (SqlProcess.Scripts first = new SqlProcess.Scripts(1, arguments);
@@ -136,7 +136,7 @@ class UpgradeApplicationIT {
                         () -> join(upgraded.typed(first).submit("SELECT 1")).startsWith("new"));
                 assertThatThrownBy(() -> join(replica.typed(second).submit(script)))
                         .hasMessageContaining("rows of c");
-                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+                awaitEqualStates(replica);
             }
 
             old = new ProcessBuilder(commandOf(SqlProcess.class, arguments))
@@ -171,8 +171,7 @@ class UpgradeApplicationIT {
                 loadBoth(old, second, 4 * round + 2);
             }
             for (int group = 0; group < GroupsProcess.GROUPS; group++) {
-                assertThat(join(second.replica(group).admin().digest()).isEqual())
-                        .isTrue();
+                awaitEqualStates(second.replica(group));
             }
             assertThat(third.load()).containsOnly(9 * GroupsProcess.COMMANDS);
             assertThat(log).content().doesNotContain("invalid message");
@@ -220,7 +219,7 @@ class UpgradeApplicationIT {
                 old = released.start();
                 join(replica.admin().promote(NodeId.of(1)));
                 assertThat(submitAt(old, "old3")).isEqualTo("old1;old2;old3;");
-                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+                awaitEqualStates(replica);
             }
         } finally {
             old.destroyForcibly().waitFor();

@@ -7,6 +7,7 @@ import static io.quorate.it.Brittle.withoutSnapshots;
 import static io.quorate.it.BrittleGroup.rejectionOf;
 import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.FeedPlace;
@@ -74,7 +75,7 @@ class VerdictHistoryTest {
         assertSkipped(group, 2);
         group.restart(MENDED, 1, 2, 3);
         assertSkipped(group, 3);
-        assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+        awaitEqualStates(group.replica(1));
     }
 
     @Test

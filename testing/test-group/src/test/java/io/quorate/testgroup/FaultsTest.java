@@ -145,7 +145,7 @@ class FaultsTest {
 
     @Test
     void withoutAMajorityOnlyLocalQueriesAreServed() {
-        try (var group = Journal.group().size(2).outageTimeout(Duration.ZERO)) {
+        try (var group = withoutTimeouts("raft").size(2).outageTimeout(Duration.ZERO)) {
             TypedGroup<String, Long> client = group.client();
             Position written = join(client.submitWithPosition("a")).position();
             group.isolate(group.followers().getFirst());
