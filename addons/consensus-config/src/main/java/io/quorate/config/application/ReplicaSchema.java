@@ -8,7 +8,6 @@ import io.quorate.config.reader.Part;
 import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.config.reader.TransportChangeTable;
 import io.quorate.support.UsualProvider;
-import java.util.List;
 
 /** All keys of an application's config, as far as the modules on the class path bring them. */
 public final class ReplicaSchema extends ApplicationSchema {
