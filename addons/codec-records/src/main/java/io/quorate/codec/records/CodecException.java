@@ -7,6 +7,9 @@ final class CodecException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
+    /** Joins the report of something unknown to its other possible cause. */
+    static final String NEWER_VERSION_OR = ". If a newer version has written it, finish the upgrade first. Otherwise ";
+
     private final boolean hasPlace;
 
     CodecException(String problem) {

@@ -98,7 +98,7 @@ final class EnumType implements ValueType {
         int index = Arrays.binarySearch(sortedNumbers, number);
         if (index < 0) {
             throw new CodecException(type.getSimpleName() + " has no constant with the number " + number
-                    + ". Either a newer version has written it, or it has been removed, or renamed without @StoredAs");
+                    + CodecException.NEWER_VERSION_OR + "it has been removed, or renamed without @StoredAs");
         }
         in.advance();
         return constants().sorted[index];

@@ -133,8 +133,8 @@ final class FieldReader extends WireInput {
         }
         return new CodecException(
                 number() >= FieldNumbers.FIRST_HASHED
-                        ? "field " + number() + " is unknown. Either a newer version has written it, or a component"
-                                + " with @Since has been removed, has another type, or was renamed without @StoredAs"
+                        ? "field " + number() + " is unknown" + CodecException.NEWER_VERSION_OR
+                                + "a component with @Since has been removed, has another type, or was renamed without @StoredAs"
                         : "field " + number() + " is unknown, repeated or out of order");
     }
 }

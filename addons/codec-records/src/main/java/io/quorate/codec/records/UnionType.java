@@ -119,8 +119,7 @@ final class UnionType implements ValueType {
             return new CodecException(
                     "the bytes do not begin with a kind of " + name + "; has another codec written them?");
         }
-        String problem =
-                "no kind of " + name + " has the number " + number + ". Either a newer version has written it, or ";
+        String problem = "no kind of " + name + " has the number " + number + CodecException.NEWER_VERSION_OR;
         for (Kind kind : kinds) {
             if (FieldNumbers.mayShareName(number, kind.number)) {
                 return new CodecException(problem + kind.label.place() + " had other components than "
