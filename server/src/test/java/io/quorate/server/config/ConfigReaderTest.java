@@ -131,7 +131,7 @@ class ConfigReaderTest {
         assertThat(messages(config))
                 .containsExactlyInAnyOrder(
                         file + ":2:1: kv.store 'nosuch' is unknown; on the class path: " + known(NodeConfig.STORE),
-                        file + ":3:1: kv.store2 is a list where one value is expected",
+                        file + ":3:1: kv.store2 is no setting; did you mean kv.store?",
                         "environment: QUORATE_KV_STOR is no setting; did you mean" + " QUORATE_KV_STORE?",
                         "environment QUORATE_SERVER_INSECURE: server.insecure must be true or" + " false, not 'yes'",
                         "--set: 'nonsense' is not key=value");

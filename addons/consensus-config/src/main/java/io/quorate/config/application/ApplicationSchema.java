@@ -29,6 +29,9 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
             "QUORATE_((DEPLOYMENT|KV|LOG|RESP|ETCD)_\\w+|CLUSTER_(FOUNDED_FILE|SERVE_ALONE)|ZONE|(THRIFT|RESP|ETCD)_ADDRESS"
                     + "|SERVER_(ZONE|ROUTING|NODE_TOKEN_FILE|[A-Z]+_LISTEN))");
 
+    /** What people write for the place of a replica's ID, as a mistake's text repeats it. */
+    private static final Pattern MISSPELLED_NODE = Pattern.compile("\\{(?!node})(?i:node|id|node_?id)}|\\$\\{node:-");
+
     /** What an application has in place of a key of the server's one port. */
     private static final Map<String, String> COUNTERPARTS = Map.of(
             "server.listen", "client_port.listen and admin.listen",
@@ -132,9 +135,13 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
     static Stream<ConfigError> mistakes(Reading reading) {
         String file = reading.sources().file().map(Path::toString).orElse(Reading.DEFAULT);
         return reading.mistakes().stream()
-                .map(each -> each.origin().equals(Reading.DEFAULT)
-                        ? new ConfigError(file, each.key(), each.problem())
-                        : each);
+                .map(each -> new ConfigError(
+                        each.origin().equals(Reading.DEFAULT) ? file : each.origin(),
+                        each.key(),
+                        each.problem()
+                                + (MISSPELLED_NODE.matcher(each.problem()).find()
+                                        ? "; a replica's ID is written " + ReplicaKeys.NODE_PLACE
+                                        : "")));
     }
 
     @Override
@@ -146,7 +153,9 @@ abstract sealed class ApplicationSchema extends Schema permits ReplicaSchema, Cl
                 .findFirst()
                 .map(module ->
                         "; " + dependency(module) + ", or merge the files in META-INF/services if a fat jar has it")
-                .or(() -> Similar.among(words, word).map(near -> "; did you mean " + near + "?"))
+                .or(() -> Similar.among(words, word)
+                        .or(() -> words.stream().filter(word::contains).findFirst())
+                        .map(near -> "; did you mean " + near + "?"))
                 .orElse("");
     }
 

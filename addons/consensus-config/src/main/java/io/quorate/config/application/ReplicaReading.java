@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +205,20 @@ public final class ReplicaReading {
 
     /** Checks the ports of all members, without requiring their files, which only their own machines have. */
     public void checkAllNodes() {
-        members.entries().forEach(member -> checkNode(member, false));
+        Map<List<String>, NodeId> listeners = new HashMap<>();
+        for (MemberTables.Entry member : members.entries()) {
+            checkNode(member, false);
+            String host = member.text("address").replaceFirst(":\\d+$", "");
+            ports.addresses(member).forEach((key, address) -> {
+                NodeId first = listeners.putIfAbsent(List.of(host, address), member.id());
+                if (first != null && !first.equals(member.id()) && !address.endsWith(":0")) {
+                    reading.mistake(
+                            key,
+                            "'%s' is taken by member %s on the same host; give each its own port, as in 730{node}"
+                                    .formatted(address, first));
+                }
+            });
+        }
     }
 
     private void checkNode(MemberTables.Entry member, boolean readsFiles) {

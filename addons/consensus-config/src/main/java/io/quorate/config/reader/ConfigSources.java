@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +47,8 @@ public class ConfigSources {
 
     /** The form of the tokens of users. */
     private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}\\.[\\w-]{43}");
+
+    private static final Pattern SHELL_PREFIX = Pattern.compile("~(?=/)|(\\$[A-Za-z_]\\w*|%\\w+%)(?=[/\\\\]|$)");
 
     protected final Schema schema;
     protected final TypedValues typed;
@@ -124,9 +127,10 @@ public class ConfigSources {
                 : paths.resolve(path).toString();
     }
 
-    /** Whether a path starts with the shell's {@code ~}, and no folder of that name exists. */
-    boolean startsWithHome(String path) {
-        return path.startsWith("~/") && !exists("~");
+    /** The start of a path that a shell would expand, such as {@code ~}, unless a folder of that name exists. */
+    Optional<String> shellPrefix(String path) {
+        Matcher prefix = SHELL_PREFIX.matcher(path);
+        return prefix.lookingAt() && !exists(prefix.group()) ? Optional.of(prefix.group()) : Optional.empty();
     }
 
     /** Whether a setting that takes the name of a file was given a token instead, which no message may repeat. */
@@ -198,7 +202,7 @@ public class ConfigSources {
                 mistakes.add(new ConfigError(origin, key, "must be a list of tables, each under [[" + key + "]]"));
             } else if (value instanceof TomlTable nested) {
                 readTable(file, nested, key + ".");
-            } else if (value instanceof TomlArray) {
+            } else if (value instanceof TomlArray && schema.settings().containsKey(key(key))) {
                 String problem =
                         schema.isList(key) ? "must list texts in quotes" : "is a list where one value is expected";
                 mistakes.add(new ConfigError(origin, key, problem));

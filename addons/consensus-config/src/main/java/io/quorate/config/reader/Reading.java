@@ -62,13 +62,18 @@ public final class Reading {
             return;
         }
         Optional<String> problem = setting.problem(value.text());
+        Optional<String> shellPrefix =
+                setting.type() == Setting.Type.PATH ? sources.shellPrefix(value.text()) : Optional.empty();
         if (problem.isPresent()) {
             String advice = key.equals(ReplicaKeys.CHANGE_STEP)
                     ? TransportChangeTable.LAST_STEP
                     : schema.advice(key, value.text(), setting.choices());
             mistake(key, problem.get() + ", not '" + value.text() + "'" + advice);
-        } else if (setting.type() == Setting.Type.PATH && sources.startsWithHome(value.text())) {
-            mistake(key, "begins with '~', which only a shell knows: write the full path");
+        } else if (shellPrefix.isPresent()) {
+            mistake(
+                    key,
+                    "begins with '%s', which only a shell knows: write the full path, or a variable as in ${HOME}"
+                            .formatted(shellPrefix.get()));
         } else if (setting.type() == Setting.Type.PATH && value.isInFile()) {
             takePath(key, value.text());
         } else {

@@ -8,6 +8,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tomlj.Toml;
@@ -39,6 +40,12 @@ public record SavedToml(String text, TomlParseResult parsed) {
             "#[^\n]*+"));
 
     private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\\p{Pi}\\p{Pf}\\u201A\\u201E]");
+
+    /** The usual cause and the way out, by a part of the parser's message. */
+    private static final Map<String, String> CAUSES = Map.of(
+            "expected a value", "needs a value here: write text in quotes, and true or false in lower case",
+            "previously defined", "has a key or table twice: merge the two",
+            "Invalid escape", "has a backslash in double quotes: write such a path in single quotes");
 
     public static SavedToml read(Path file) throws IOException {
         byte[] content;
@@ -90,9 +97,15 @@ public record SavedToml(String text, TomlParseResult parsed) {
         if (TYPOGRAPHIC_QUOTE.matcher(line.replaceFirst("#.*", "")).find()) {
             return "has typographic quotes: write plain ones, as in engine = \"raft\"";
         }
-        return bare.contains(Expansion.OPENING)
-                ? "has a variable outside of quotes: write \"${NAME}\", also for a number"
-                : String.valueOf(error.getMessage());
+        if (bare.contains(Expansion.OPENING)) {
+            return "has a variable outside of quotes: write \"${NAME}\", also for a number";
+        }
+        String message = String.valueOf(error.getMessage());
+        return CAUSES.entrySet().stream()
+                .filter(cause -> message.contains(cause.getKey()))
+                .map(cause -> "%s (%s)".formatted(cause.getValue(), message))
+                .findFirst()
+                .orElse("is not valid TOML here (" + message + ")");
     }
 
     /** The number of the first line with invalid UTF-8 outside a comment. */

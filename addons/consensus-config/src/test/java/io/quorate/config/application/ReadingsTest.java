@@ -217,6 +217,11 @@ class ReadingsTest {
             admin.listen=localhost:7400 admin.http_listen=0.0.0.0:1 | admin.http_listen '0.0.0.0:1' can be reached
             admin.listen=localhost:7400 server.users=nobody | server.users is nobody, which is not there
             transport.grpc.tls_certificate=c | the transport 'thrift' would have no TLS
+            consensus.engine=multi-paxos | did you mean paxos?
+            server.data_dir=$HOME/data | begins with '$HOME', which only a shell knows
+            server.data_dir=%APPDATA%/shop | or a variable as in ${HOME}
+            admin.listen=localhost:740{id} | a replica's ID is written {node}
+            admin.listen=localhost:740${node} | a replica's ID is written {node}
             tls.enabled=true tls.certificate= | tls.certificate is empty
             tls.certificate=c | tls.enabled is missing; set it to true
             tls.key=k transport_change.step=1 transport_change.to=thrift transport_change.tls=true | tls.enabled is missing; set it to false until step 3
@@ -226,6 +231,38 @@ class ReadingsTest {
                 .singleElement()
                 .asString()
                 .contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            storage = wal | shop.toml:8:11: the file needs a value here: write text in quotes
+            engine = "raft" | shop.toml:8:1: the file has a key or table twice: merge the two (engine previously defined at line 6
+            storage = "C:\\data" | write such a path in single quotes
+            storage: "wal" | shop.toml:8:8: the file is not valid TOML here (Unexpected ':'
+            storage = ["wal"] | consensus.storage is a list where one value is expected
+            engines = ["raft"] | consensus.engines is no setting; did you mean consensus.engine?
+            """)
+    void aSlipInTheFileIsNamedWithTheWayOut(String line, String message) throws IOException {
+        assertThat(texts(replica(SHOP + line).mistakes())).first().asString().contains(message);
+    }
+
+    @Test
+    void membersOnOneHostNeedPortsOfTheirOwn() throws IOException {
+        String toml = SHOP + "[admin]\nlisten = 'localhost:7400'";
+        ReplicaReading together = new ReplicaReading(sources(SCHEMA, toml.getBytes(StandardCharsets.UTF_8), Map.of()));
+        ReplicaReading apart = new ReplicaReading(sources(
+                SCHEMA,
+                toml.getBytes(StandardCharsets.UTF_8),
+                Map.of(),
+                "cluster.members=127.0.0.1:7100,127.0.0.2:7100"));
+        together.checkAllNodes();
+        apart.checkAllNodes();
+
+        assertThat(texts(together.mistakes()))
+                .singleElement()
+                .asString()
+                .contains("admin.listen 'localhost:7400' is taken by member 1 on the same host");
+        assertThat(apart.mistakes()).isEmpty();
     }
 
     @Test
