@@ -6,7 +6,6 @@ import io.quorate.kv.KvErrorCode;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,7 +21,7 @@ class PendingCallsTest {
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
-    private final List<Call> notSent = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<Call> notSent = new LinkedBlockingQueue<>();
     private final AtomicLong nanos = new AtomicLong();
     private final Callbacks callbacks = new Callbacks(nanos::get);
     private final PendingCalls<Call> calls = new PendingCalls<>(loop, callbacks, this::send, notSent::add);
@@ -81,9 +80,8 @@ class PendingCallsTest {
         KvFailure lost = KvFailure.silence(KvErrorCode.UNAVAILABLE, "", true);
         loop.submit(() -> calls.close(lost)).get();
         Call late = submit(HOUR);
-        loop.submit(() -> {}).get();
         assertThat(sent.failure()).isSameAs(lost);
-        assertThat(notSent).containsExactly(unsent, late);
+        assertThat(List.of(notSent.take(), notSent.take())).containsExactly(unsent, late);
     }
 
     /** Returns once a callback waits for {@code end}, with another one behind it. */
