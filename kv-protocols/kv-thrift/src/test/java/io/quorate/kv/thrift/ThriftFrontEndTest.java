@@ -24,6 +24,7 @@ import io.quorate.kv.v1.WriteRequest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -319,16 +320,29 @@ class ThriftFrontEndTest {
     @Test
     void bytesOfFramesThatAreNotCompleteAreBounded() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(limits(10, 100, 100_000, 1 << 20, 60_000, 60_000));
-        List<Socket> greedy = new ArrayList<>();
-        byte[] part = new byte[60_000];
-        ByteBuffer.wrap(part).putInt(90_000);
-        greedy.add(socket(frontEnd));
-        greedy.get(0).getOutputStream().write(part);
-        greedy.add(socket(frontEnd));
-        greedy.get(1).getOutputStream().write(part);
-        await(() -> frontEnd.connections() == 1);
+        PingRequest large = PingRequest.newBuilder()
+                .setPayload(ByteString.copyFrom(new byte[90_000]))
+                .build();
+        byte[] frame = call(ThriftFrame.Encoding.BINARY, "ping", large);
+        Socket first = socket(frontEnd);
+        Socket second = socket(frontEnd);
+        first.getOutputStream().write(frame, 0, 60_000);
+        second.getOutputStream().write(frame, 0, 60_000);
+        // Each has its own thread at the node, so either may be the one that finds no memory.
+        await(() -> isAnswered(first) || isAnswered(second));
+        ThriftFrame refusal = answer(isAnswered(first) ? first : second);
+        assertThat(failure(() -> CallCodec.readResult(refusal.body(), KvMethod.PING)))
+                .hasMessageContaining("server.buffer_bytes_max");
         assertThat(ping(client(frontEnd), "there").get(60, TimeUnit.SECONDS).getPayload())
                 .isEqualTo(ByteString.copyFromUtf8("there"));
+    }
+
+    private static boolean isAnswered(Socket socket) {
+        try {
+            return socket.getInputStream().available() > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
