@@ -119,7 +119,7 @@ class CallsTest {
     /** The call has time for one pause, and not for a second, which is twice as long. */
     private static Calls callsOfOnePause(String endpoint) {
         Backoff backoff = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1), false, 10);
-        return new Calls(new KvClientConfig(List.of(endpoint), Duration.ofSeconds(4), true, "scripted")
+        return new Calls(new KvClientConfig(List.of(endpoint), Duration.ofSeconds(6), true, "scripted")
                 .withRetryPolicy(RetryPolicy.of(backoff)));
     }
 

@@ -15,7 +15,9 @@ import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,9 +72,24 @@ class KvScanTest {
     }
 
     private static Calls calls(Duration timeout, ScriptedNode... nodes) {
+        return new Calls(config(timeout, nodes));
+    }
+
+    /** No check for silence runs during a retry, so a node that answers at once never looks silent. */
+    private static Calls callsWithOneWorker(ScriptedNode... nodes) {
+        return new Calls(
+                config(LONG, nodes),
+                () -> LONG,
+                new ScriptedProtocol()::connectionTo,
+                Optional.empty(),
+                Executors.newSingleThreadScheduledExecutor(),
+                Executors.newSingleThreadExecutor());
+    }
+
+    private static KvClientConfig config(Duration timeout, ScriptedNode... nodes) {
         List<String> addresses =
                 List.of(nodes).stream().map(ScriptedNode::address).toList();
-        return new Calls(new KvClientConfig(addresses, timeout, true, "scripted"));
+        return new KvClientConfig(addresses, timeout, true, "scripted");
     }
 
     private static KvScan scan(Calls calls, Duration silenceTimeout) {
@@ -151,7 +168,7 @@ class KvScanTest {
     void silentNodeIsLeftForAnotherOneWithinTheTimeout() throws Exception {
         try (ScriptedNode silent = ScriptedNode.scanned("silent:1", this::held);
                 ScriptedNode other = ScriptedNode.scanned("other:1", KvScanTest::last);
-                Calls calls = calls(LONG, silent, other);
+                Calls calls = callsWithOneWorker(silent, other);
                 KvScan scan = scan(calls, Duration.ofMillis(200))) {
             assertThat(keys(scan.next())).containsExactly("z");
             assertThat(silent.calls).hasValue(1);

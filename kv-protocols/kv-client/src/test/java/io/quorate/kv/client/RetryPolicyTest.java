@@ -136,14 +136,14 @@ class RetryPolicyTest {
 
     @Test
     void interruptStopsTheRetriesOfAnAdministrativeCall() {
-        try (ScriptedNode node = new ScriptedNode("policy:7", sink -> {})) {
+        // The retries run on other threads, and must not be used up before this one sees its interrupt.
+        RetryPolicy endless = RetryPolicy.of(Backoff.fixed(DELAY));
+        try (ScriptedNode node = new ScriptedNode("policy:7", sink -> {});
+                KvAdmin admin = KvAdmin.create(config(node, Operation.ADMIN).withRetryPolicy(endless))) {
             node.refusal = noLeader();
-            withAdmin(node, admin -> {
-                Thread.currentThread().interrupt();
-                assertThatThrownBy(() -> admin.transferLeadership(Optional.empty()))
-                        .hasMessage("the client is closed");
-                assertThat(Thread.interrupted()).isTrue();
-            });
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> admin.transferLeadership(Optional.empty())).hasMessage("the client is closed");
+            assertThat(Thread.interrupted()).isTrue();
         }
     }
 
