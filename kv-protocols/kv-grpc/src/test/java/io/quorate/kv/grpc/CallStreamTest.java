@@ -140,6 +140,48 @@ class CallStreamTest {
         return made;
     }
 
+    /** A node whose shutdown stands still before its grace period, which a pause could use up. */
+    private final class EndingNode implements GrpcApi {
+        private final FrontEndContext context = new FrontEndContext("localhost:0", 100_000, service);
+        private final GrpcApi api = new KvGrpcApi(context);
+        private final CompletableFuture<Void> streamsEnded = new CompletableFuture<>();
+        private final CompletableFuture<Void> mayFinish = new CompletableFuture<>();
+        private final GrpcFrontEnd frontEnd = GrpcFrontEnd.serve(context, this);
+        private final Thread closing = new Thread(frontEnd::close);
+
+        EndingNode() {
+            opened.add(() -> mayFinish.complete(null));
+            opened.add(frontEnd::kill);
+        }
+
+        @Override
+        public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
+            return api.services(eventLoops);
+        }
+
+        @Override
+        public void endStreams() {
+            api.endStreams();
+            streamsEnded.complete(null);
+            mayFinish.join();
+        }
+
+        void beginShutdown() {
+            closing.start();
+            streamsEnded.join();
+        }
+
+        void beginGracePeriod() {
+            mayFinish.complete(null);
+            await(() -> closing.getState() == Thread.State.TIMED_WAITING || !closing.isAlive());
+        }
+
+        void finishShutdown() throws InterruptedException {
+            mayFinish.complete(null);
+            closing.join();
+        }
+    }
+
     private GrpcConnection connection(String address) {
         GrpcConnection made = new GrpcConnection(address, KvSecurity.NONE);
         opened.add(made::close);
@@ -348,20 +390,20 @@ class CallStreamTest {
 
     @Test
     void nodeThatEndsAnswersWhatItHasTakenAndDoesNothingElse() throws Exception {
-        GrpcFrontEnd frontEnd = frontEnd(100);
-        GrpcConnection connection = streaming(frontEnd);
+        EndingNode node = new EndingNode();
+        GrpcConnection connection = streaming(node.frontEnd);
         CompletableFuture<WriteReply> taken = write(connection, LONG);
         await(() -> service.writes.size() == 1);
-        Thread closing = new Thread(frontEnd::close);
-        closing.start();
+        node.beginShutdown();
         await(() -> !connection.isStreaming());
         KvFailure refusal = failure(write(connection, LONG));
         assertThat(refusal.detail().getOutcomeUnknown())
                 .as(refusal.getMessage())
                 .isFalse();
+        node.beginGracePeriod();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(5).build());
         assertThat(taken.join().getVersion()).isEqualTo(5);
-        closing.join();
+        node.finishShutdown();
         assertThat(service.writes).isEmpty();
     }
 
@@ -382,8 +424,8 @@ class CallStreamTest {
 
     @Test
     void streamThatOpensDuringShutdownIsEndedGracefully() throws Exception {
-        GrpcFrontEnd frontEnd = frontEnd(100);
-        ManagedChannel channel = channel(frontEnd);
+        EndingNode node = new EndingNode();
+        ManagedChannel channel = channel(node.frontEnd);
         LateReader first = new LateReader();
         ClientCall<byte[], byte[]> stream = stream(channel, first);
         stream.request(1);
@@ -400,12 +442,10 @@ class CallStreamTest {
         second.start(late, new Metadata());
         second.request(10);
         await(() -> headers.sent);
-        Thread closing = new Thread(frontEnd::close);
-        closing.start();
-        await(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        node.beginShutdown();
         ends.countDown();
         assertThat(late.end.join().isOk()).as("%s", late.end.join()).isTrue();
-        closing.join();
+        node.finishShutdown();
     }
 
     @Test
