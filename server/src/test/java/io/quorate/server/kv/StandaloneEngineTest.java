@@ -150,10 +150,16 @@ class StandaloneEngineTest {
 
     @Test
     void writesBeyondTheLimitAreRefusedUntilThereIsCapacity() throws Exception {
+        CountDownLatch writing = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        store.beforeApply = () -> await(goOn);
-        List<CompletableFuture<Long>> writes = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) {
+        store.beforeApply = () -> {
+            writing.countDown();
+            await(goOn);
+        };
+        List<CompletableFuture<Long>> writes = new ArrayList<>(List.of(put("k", "v")));
+        // A first batch that is taken later would make room in the full queue.
+        await(writing);
+        for (int i = 1; i < 20_000; i++) {
             writes.add(put("k", "v"));
         }
         assertRefused(writes.get(19_999), ConsensusError.Overloaded.class);

@@ -35,12 +35,9 @@ class CancelledWritesTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void cancelledWritesAreNotRetriedOnceThereIsALeader(String protocol) throws IOException {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
-            int lone = nodes.follower();
+            int lone = nodes.stopAllButAFollower();
             List<Integer> others =
                     IntStream.rangeClosed(1, 3).filter(id -> id != lone).boxed().toList();
-            others.forEach(nodes::stop);
-            TestNodes.await(
-                    () -> nodes.node(lone).engineStatus().orElseThrow().leader().isEmpty());
             KvClientConfig config = new KvClientConfig(
                             List.of(nodes.address(lone, protocol)), Duration.ofSeconds(90), true, protocol)
                     .withRetryPolicy(RetryPolicy.of(Backoff.fixed(Duration.ofMillis(10))));

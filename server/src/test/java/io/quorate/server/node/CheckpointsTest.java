@@ -61,8 +61,7 @@ class CheckpointsTest {
     }
 
     private static void write(TestNodes nodes, String value) {
-        TestNodes.await(() -> nodes.leader() > 0);
-        try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+        try (KvClient client = KvClient.create(at(nodes, nodes.awaitLeader()))) {
             IntStream.range(0, KEYS)
                     .mapToObj(key -> client.put("default", key(key), Bytes.utf8(value)))
                     .toList()
@@ -72,7 +71,7 @@ class CheckpointsTest {
 
     /** Whether a put weighs as much as its own value. */
     private static boolean isUpgraded(TestNodes nodes) {
-        try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+        try (KvClient client = KvClient.create(at(nodes, nodes.awaitLeader()))) {
             long before = client.statistics().join().historyBytes();
             client.put("default", Bytes.utf8("probe " + before), Bytes.wrap(new byte[10_000]))
                     .join();
@@ -106,8 +105,8 @@ class CheckpointsTest {
 
     private static void assertHas(TestNodes nodes, int id, String value) {
         KvClientConfig alone = new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
-        TestNodes.await(() -> nodes.leader() > 0);
-        long decided = nodes.node(nodes.leader()).engineStatus().orElseThrow().decided();
+        long decided =
+                nodes.node(nodes.awaitLeader()).engineStatus().orElseThrow().decided();
         TestNodes.await(() -> nodes.node(id).engineStatus().orElseThrow().applied() >= Math.max(decided, KEYS));
         RangeQuery all =
                 new RangeQuery("default", Bytes.utf8("key"), Optional.of(Bytes.utf8("l")), 2 * KEYS, false, false);
@@ -128,7 +127,7 @@ class CheckpointsTest {
             int lagging = nodes.follower();
             nodes.stop(lagging);
             write(nodes, "second");
-            snapshot(nodes, nodes.leader());
+            snapshot(nodes, nodes.awaitLeader());
             snapshot(nodes, nodes.follower());
 
             nodes.start(lagging, "kv.store=" + store);
@@ -153,7 +152,7 @@ class CheckpointsTest {
             int lagging = nodes.follower();
             nodes.stop(lagging);
             write(nodes, "second");
-            for (int id : List.of(nodes.leader(), nodes.follower())) {
+            for (int id : List.of(nodes.awaitLeader(), nodes.follower())) {
                 assertHas(nodes, id, "second");
                 try (KvAdmin admin = KvAdmin.create(at(nodes, id))) {
                     admin.snapshotAt(nodes.address(id));
@@ -236,7 +235,7 @@ class CheckpointsTest {
     @Test
     void theUpgradeWaitsForAMemberThatAgreedAndWentDown() throws Exception {
         try (TestNodes nodes = ProgramsTest.withProgram(directory, () -> start(3, "raft"))) {
-            try (KvClient client = KvClient.create(at(nodes, nodes.leader()))) {
+            try (KvClient client = KvClient.create(at(nodes, nodes.awaitLeader()))) {
                 // Succeeds only once the leader has heard all members.
                 client.call(ProgramCall.of("count")).join();
             }

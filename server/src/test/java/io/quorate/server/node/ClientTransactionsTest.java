@@ -38,8 +38,7 @@ class ClientTransactionsTest {
     @Test
     void writeWhoseLeaderDiesBetweenCommitAndReplyIsDoneOnce() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
-            TestNodes.await(() -> nodes.leader() != 0);
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
             List<String> addresses = new ArrayList<>();
             for (int id = 1; id <= 3; id++) {
                 addresses.add(nodes.address(id));

@@ -39,7 +39,7 @@ class ClusterPageTest {
         try (TestNodes nodes = TestNodes.replicated(folder, 3, "http.listen=localhost:0", "consensus.engine=raft");
                 Browser browser = Browser.start(profile)) {
             write(nodes);
-            int first = nodes.leader();
+            int first = nodes.awaitLeader();
             int asked = nodes.follower();
             int other = 6 - first - asked;
             try (Tab page =
@@ -72,7 +72,7 @@ class ClusterPageTest {
                 page.await(STATE + " === 'Degraded'");
                 page.await(REASONS + ".includes('node " + first + " is down since ')");
                 page.await(REASONS + ".includes('one more loss stops it')");
-                page.await(card(nodes.leader()) + ".textContent.includes('leader')");
+                page.await(card(nodes.awaitLeader()) + ".textContent.includes('leader')");
                 page.await(card(first) + ".dataset.tone === 'bad'");
                 page.await("document.querySelector('#advice code').textContent.includes('quorate')");
                 page.value("document.querySelector('#advice button').click()");

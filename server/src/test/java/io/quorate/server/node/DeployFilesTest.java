@@ -54,7 +54,7 @@ class DeployFilesTest {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0", "consensus.engine=raft")) {
             new TestNamespaces(nodes).create("shop", "raft", 1);
             URI metrics = URI.create(
-                    "http://" + nodes.node(nodes.leader()).httpAddress().orElseThrow() + "/metrics");
+                    "http://" + nodes.node(nodes.awaitLeader()).httpAddress().orElseThrow() + "/metrics");
             String output = HttpClient.newHttpClient()
                     .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
                     .body();

@@ -87,7 +87,7 @@ class FaultInjectionTest {
     @Test
     void writesFailAsTheyWouldInEarnest() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "kv.fault_injection=true")) {
-            try (KvClient leader = alone(nodes.address(nodes.leader()))) {
+            try (KvClient leader = alone(nodes.address(nodes.awaitLeader()))) {
                 get(leader.setFault(fault(Fault.Kind.TIMEOUT, Fault.Operation.WRITE, 1)));
                 assertThatThrownBy(() -> get(leader.put("default", KEY, KEY)))
                         .cause()

@@ -143,8 +143,7 @@ class FoundingTest {
             wipe(nodes, 2);
             nodes.start(2);
             nodes.start(3);
-            await(() -> nodes.leader() > 0);
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
 
             assertThatThrownBy(() -> Node.rebuild(nodes.config(1)))
                     .hasMessageContaining("does not belong to the history " + first.get());

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -42,7 +43,7 @@ class HttpTest {
                         .join();
             }
             client.get("default", Bytes.utf8("k1"), ReadMode.LINEARIZABLE).join();
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
             nodes.awaitApplied(leader, version);
             Map<String, Object> status = JsonText.object(get(nodes.node(leader), "/status"));
             String metrics = get(nodes.node(leader), "/metrics");
@@ -81,7 +82,7 @@ class HttpTest {
 
             assertThat(writes(nodes.node(follower), "refused")).isZero();
             assertThat(writes(nodes.node(follower), "ok")).isGreaterThanOrEqualTo(20);
-            assertThat(writes(nodes.node(nodes.leader()), "ok")).isZero();
+            assertThat(writes(nodes.node(nodes.awaitLeader()), "ok")).isZero();
         }
     }
 
@@ -99,21 +100,25 @@ class HttpTest {
     @Test
     void nodeShowsAllMembersAlsoThoseThatDoNotAnswer() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
-            Node asked = nodes.node(nodes.leader());
+            int leader = nodes.awaitLeader();
+            Node asked = nodes.node(leader);
             TestNodes.await(() -> nodesOf(get(asked, "/cluster")).stream()
                             .filter(node -> "running".equals(node.get("health")))
                             .count()
                     == 3);
-            int other = nodes.leader() % 3 + 1;
+            int other = leader % 3 + 1;
             nodes.stop(other);
-            TestNodes.await(() -> verdict(asked).get("state").equals("degraded"));
-            assertThat(verdict(asked)).containsEntry("leader", (double) nodes.leader());
-            assertThat(column(get(asked, "/cluster"), "members").get(other - 1))
+            // Each page may poll anew, and a member that takes a second to answer counts as down.
+            String page = TestNodes.awaitPresent(() -> Optional.of(get(asked, "/cluster"))
+                    .filter(each -> verdict(each).get("state").equals("degraded")
+                            && nodesOf(each).get(other - 1).containsKey("error")));
+            assertThat(verdict(page)).containsEntry("leader", (double) leader);
+            assertThat(column(page, "members").get(other - 1))
                     .asInstanceOf(InstanceOfAssertFactories.MAP)
                     .containsEntry("condition", "down")
                     .hasEntrySatisfying(
                             "sinceMillis", since -> assertThat(since).isNotNull());
-            assertThat(nodesOf(get(asked, "/cluster")))
+            assertThat(nodesOf(page))
                     .filteredOn(node -> node.get("node").equals((double) other))
                     .singleElement()
                     .satisfies(node -> assertThat(node)
@@ -125,8 +130,8 @@ class HttpTest {
 
     // JsonText turns an object into a map from names.
     @SuppressWarnings("unchecked")
-    private Map<String, Object> verdict(Node asked) {
-        return (Map<String, Object>) JsonText.object(get(asked, "/cluster")).get("verdict");
+    private static Map<String, Object> verdict(String page) {
+        return (Map<String, Object>) JsonText.object(page).get("verdict");
     }
 
     @Test
@@ -149,7 +154,7 @@ class HttpTest {
     @Test
     void nodeIsNotReadyWithoutALeaderAndAliveAllTheSame() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
-            int last = nodes.leader() % 3 + 1;
+            int last = nodes.awaitLeader() % 3 + 1;
             TestNodes.await(() -> ask(nodes.node(last), "GET", "/health/ready").statusCode() == 200);
             for (int id = 1; id <= 3; id++) {
                 if (id != last) {
@@ -183,7 +188,7 @@ class HttpTest {
     @Test
     void historyAndEventsContinueWhereTheyAreAskedTo() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
-            Node node = nodes.node(nodes.leader());
+            Node node = nodes.node(nodes.awaitLeader());
             TestNodes.await(() -> column(get(node, "/history"), "atMillis").size() >= 2);
             List<Object> times = column(get(node, "/history"), "atMillis");
             Object first = times.get(0);

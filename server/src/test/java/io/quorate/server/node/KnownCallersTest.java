@@ -132,7 +132,7 @@ class KnownCallersTest {
                     get(nodes.node(1), "/cluster", token(Role.READ)).body().split("\"health\":\"running\"", -1).length
                             == 4);
             writer.put("default", KEY, KEY).join();
-            int erring = nodes.leader() % 3 + 1;
+            int erring = nodes.awaitLeader() % 3 + 1;
             nodes.stop(erring);
             Files.writeString(directory.resolve("node.token"), token(Role.READ).secret());
             List<String> log = logged(() -> nodes.start(erring));
@@ -277,8 +277,11 @@ class KnownCallersTest {
             own.detachAppender(list);
         }
         List<String> lines = new ArrayList<>();
-        for (ILoggingEvent event : List.copyOf(list.list)) {
-            lines.add(event.getFormattedMessage() + " " + event.getKeyValuePairs());
+        // A thread that has found the appender before it was detached may still append.
+        synchronized (list) {
+            for (ILoggingEvent event : list.list) {
+                lines.add(event.getFormattedMessage() + " " + event.getKeyValuePairs());
+            }
         }
         return lines;
     }

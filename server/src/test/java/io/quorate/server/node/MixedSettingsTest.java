@@ -106,7 +106,8 @@ class MixedSettingsTest {
             admin.demote(follower, OptionalLong.empty(), true);
             admin.promote(follower, OptionalLong.empty());
         }
-        long position = nodes.node(nodes.leader()).engineStatus().orElseThrow().applied();
+        long position =
+                nodes.node(nodes.awaitLeader()).engineStatus().orElseThrow().applied();
         TestNodes.await(() -> nodes.node(3).engineStatus().orElseThrow().applied() >= position);
     }
 

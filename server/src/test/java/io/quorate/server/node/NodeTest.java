@@ -15,6 +15,7 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -172,7 +173,7 @@ class NodeTest {
                     List.of(nodes.address(1), nodes.address(2), nodes.address(3)), Duration.ofSeconds(30), true);
             try (KvClient client = KvClient.create(config)) {
                 put(client, "before", "1");
-                int leader = nodes.leader();
+                int leader = nodes.awaitLeader();
                 nodes.stop(leader);
                 put(client, "without", "2");
                 nodes.start(leader);
@@ -202,7 +203,7 @@ class NodeTest {
     @Test
     void leaderThatIsClosedHandsOverToNodesThatWouldNeverLeadByThemselves() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft")) {
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
             for (int id = 1; id <= 3; id++) {
                 if (id != leader) {
                     nodes.stop(id);
@@ -256,14 +257,14 @@ class NodeTest {
 
     @Test
     void nodeWhosePortIsTakenReportsItAndLeavesNothingRunning() throws Exception {
-        try (TestNodes nodes = TestNodes.replicated(directory, 1);
-                KvClient client = client(nodes.address(1))) {
-            put(client, "k", "v");
+        // A running node would not do: it starts threads of its own at any time.
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + taken.getLocalPort();
             Set<Thread> before = TestNodes.threads();
-            assertThatThrownBy(() -> TestNodes.standalone(directory, "file", nodes.address(1))
-                            .close())
+            assertThatThrownBy(() ->
+                            TestNodes.standalone(directory, "file", address).close())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("cannot serve clients at " + nodes.address(1));
+                    .hasMessageContaining("cannot serve clients at " + address);
             TestNodes.awaitThreads(before);
         }
     }

@@ -129,7 +129,7 @@ class ProgramsTest {
                 KvClient client = KvClient.create(
                         TestNodes.patient(List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("1");
-            int lacking = nodes.leader();
+            int lacking = nodes.awaitLeader();
             nodes.stop(lacking);
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("2");
 

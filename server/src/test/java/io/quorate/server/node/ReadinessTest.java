@@ -69,7 +69,7 @@ class ReadinessTest {
                 "server.tls_key=" + own.key(),
                 "server.tls_trust=" + authority.writeTo(directory.resolve("ca.crt")))) {
             Node follower = nodes.node(nodes.follower());
-            Node leader = nodes.node(nodes.leader());
+            Node leader = nodes.node(nodes.awaitLeader());
             awaitReady(follower);
             awaitReady(leader);
             assertThat(get(leader, "/status")).contains("lacks the extended key usage clientAuth");

@@ -212,7 +212,7 @@ class RepairTest {
     @Test
     void aSnapshotThatIsDamagedBeforeOrDuringARebuildComesFromAPeer() throws Exception {
         try (TestNodes nodes = filled(3, "raft")) {
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
             // With one peer, both repairs fetch the same snapshot.
             nodes.stop(nodes.follower());
             int id = nodes.follower();
@@ -279,7 +279,7 @@ class RepairTest {
                 "server.admin=local",
                 "storage.wal.scrub_share=1");
         namespace.create(nodes, count, engine);
-        try (KvClient client = client(nodes.node(nodes.leader()))) {
+        try (KvClient client = client(nodes.node(nodes.awaitLeader()))) {
             for (int key = 0; key < KEYS; key++) {
                 client.put("default", Bytes.utf8("key " + key), value(key)).join();
             }

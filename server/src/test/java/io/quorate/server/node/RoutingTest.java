@@ -50,7 +50,7 @@ class RoutingTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void anyNodeTakesAnyCall(String protocol) throws IOException {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3)) {
-            int leader = nodes.leader();
+            int leader = nodes.awaitLeader();
             for (int node = 1; node <= 3; node++) {
                 try (KvClient client = at(nodes, node, protocol, Optional.empty())) {
                     Bytes value = Bytes.utf8("by " + node);
@@ -116,7 +116,7 @@ class RoutingTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void nodesThatDoNotForwardNameTheLeader(String protocol) throws IOException {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "server.routing=redirect")) {
-            int follower = nodes.leader() % 3 + 1;
+            int follower = nodes.awaitLeader() % 3 + 1;
             try (KvClient client = at(nodes, follower, protocol, Optional.empty())) {
                 assertRefusedAsNotLeading(client);
             }
@@ -134,7 +134,7 @@ class RoutingTest {
                 3,
                 "server.users=" + directory.resolve("users"),
                 "server.node_token_file=" + directory.resolve("node.token"))) {
-            int follower = nodes.leader() % 3 + 1;
+            int follower = nodes.awaitLeader() % 3 + 1;
             try (KvClient alone = at(nodes, follower, "grpc", Optional.of(writer))) {
                 assertThat(alone.now().put("default", KEY, KEY)).isPositive();
             }
@@ -160,14 +160,7 @@ class RoutingTest {
     @Test
     void votersThatAreMissingAreCounted() throws IOException {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft")) {
-            int last = nodes.follower();
-            for (int node = 1; node <= 3; node++) {
-                if (node != last) {
-                    nodes.stop(node);
-                }
-            }
-            TestNodes.await(
-                    () -> nodes.node(last).engineStatus().orElseThrow().leader().isEmpty());
+            int last = nodes.stopAllButAFollower();
             try (KvClient client = at(nodes, last, "grpc", Optional.empty())) {
                 assertThatThrownBy(() -> client.now().put("default", KEY, KEY))
                         .hasMessageContaining("1 of 3 voters is up, 2 are needed");
@@ -194,7 +187,7 @@ class RoutingTest {
                 3,
                 "server.users=" + directory.resolve("users"),
                 "server.node_token_file=" + directory.resolve("node.token"))) {
-            int follower = nodes.leader() % 3 + 1;
+            int follower = nodes.awaitLeader() % 3 + 1;
             try (KvClient writes = at(nodes, follower, "grpc", Optional.of(writer));
                     KvClient reads = at(nodes, follower, "grpc", Optional.of(reader))) {
                 assertThat(writes.put("default", KEY, KEY).join()).isPositive();

@@ -102,7 +102,7 @@ class ScanTest {
                 KvScan scan = client.scan(query(0, Integer.MAX_VALUE, false), ReadMode.LINEARIZABLE);
                 List<KvEntry> seen = new ArrayList<>(get(scan.next()));
                 get(client.put(MAIN, all.get(COUNT - 1).key(), Bytes.utf8("changed")));
-                nodes.stop(nodes.leader());
+                nodes.stop(nodes.awaitLeader());
                 scan.forEach(seen::add);
                 assertThat(seen).isEqualTo(all);
             }

@@ -44,7 +44,7 @@ class StoppedNodeTest {
                         TestNodes.replicated(directory, 3, "consensus.engine=" + engine, "consensus.storage=breaking");
                 KvClient client = client(nodes.address(1), nodes.address(2), nodes.address(3))) {
             put(client, "before");
-            int broken = nodes.leader();
+            int broken = nodes.awaitLeader();
             Node node = nodes.node(broken);
             CompletableFuture<StatusReply> shown = new CompletableFuture<>();
             CompletableFuture<NodeStop> stopped = node.stopped()

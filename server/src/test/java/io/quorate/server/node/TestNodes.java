@@ -170,8 +170,7 @@ public final class TestNodes implements AutoCloseable {
 
     /** Stops the leader, and starts it again when another one leads. */
     void restartLeader() {
-        await(() -> leader() != 0);
-        int leader = leader();
+        int leader = awaitLeader();
         stop(leader);
         await(() -> leader() != 0);
         start(leader);
@@ -220,6 +219,23 @@ public final class TestNodes implements AutoCloseable {
         return agreed ? leader : 0;
     }
 
+    /** As {@link #leader}, but waits out an election, which any pause of a thread may start. */
+    int awaitLeader() {
+        return awaitPresent(() -> Optional.of(leader()).filter(id -> id != 0));
+    }
+
+    /** Stops all nodes but one follower, and returns that once it knows no leader. It cannot become one. */
+    int stopAllButAFollower() {
+        int leader = awaitLeader();
+        int last = ids().stream().filter(id -> id != leader).findFirst().orElseThrow();
+        ids().stream().filter(id -> id != leader && id != last).forEach(this::stop);
+        // A leader that is closed would hand over to the last node.
+        node(leader).kill();
+        stop(leader);
+        await(() -> node(last).engineStatus().orElseThrow().leader().isEmpty());
+        return last;
+    }
+
     /** Waits until a node's status, which trails its replies by up to a tick, shows a version. */
     void awaitApplied(int id, long version) {
         await(() -> node(id).engineStatus()
@@ -236,7 +252,7 @@ public final class TestNodes implements AutoCloseable {
 
     /** A node that does not lead. */
     public int follower() {
-        int leader = leader();
+        int leader = awaitLeader();
         return running.keySet().stream().filter(id -> id != leader).findFirst().orElseThrow();
     }
 

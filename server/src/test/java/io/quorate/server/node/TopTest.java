@@ -29,6 +29,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,8 +58,8 @@ class TopTest {
     }
 
     private static TopReply topOfAll(TestNodes nodes, int node, String user) {
-        TestNodes.await(() -> top(nodes, node, user).getMissingNodesCount() == 0);
-        return top(nodes, node, user);
+        return TestNodes.awaitPresent(
+                () -> Optional.of(top(nodes, node, user)).filter(reply -> reply.getMissingNodesCount() == 0));
     }
 
     private static String page(Node node, String path, String user) throws IOException {
