@@ -3,7 +3,9 @@ package io.quorate.admin.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.HostPort;
+import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +23,16 @@ class HttpFrontEndTest {
             client.setSoTimeout(60_000);
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.US_ASCII));
 
-            assertThat(client.getInputStream().read()).isEqualTo(-1);
+            assertThat(isDisconnected(client)).isTrue();
+        }
+    }
+
+    /** A connection that is closed before its bytes were read ends with a reset. */
+    private static boolean isDisconnected(Socket client) throws IOException {
+        try {
+            return client.getInputStream().read() < 0;
+        } catch (SocketException reset) {
+            return true;
         }
     }
 }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,9 +67,22 @@ class ClientPortGroupTest {
         }
     }
 
+    /** A replica answers with what it knows after a moment, which may lack the leader or a peer's address. */
+    private static MembersReply awaitMembers(GroupCaller caller) throws InterruptedException {
+        AtomicReference<MembersReply> seen = new AtomicReference<>(MembersReply.getDefaultInstance());
+        PortClient.await(() -> {
+            MembersReply reply = caller.members();
+            seen.set(reply);
+            return reply.getLeader() > 0
+                    && reply.getMembersList().stream()
+                            .noneMatch(member -> member.getAddress().isEmpty());
+        });
+        return seen.get();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void commandTakesEffectOnceWhereverItIsRepeated(String engine) {
+    void commandTakesEffectOnceWhereverItIsRepeated(String engine) throws InterruptedException {
         start(engine, 0, 1, 2);
         String session = callers.get(0).open();
         SubmitRequest.Builder inSession = command("5", session, 1);
@@ -77,7 +91,7 @@ class ClientPortGroupTest {
             assertThat(caller.result(inSession)).isEqualTo("5");
             assertThat(caller.result(keyed)).isEqualTo("12");
         }
-        MembersReply members = callers.get(1).members();
+        MembersReply members = awaitMembers(callers.get(1));
         assertThat(members.getMembersList())
                 .extracting(MemberAddress::getAddress)
                 .isEqualTo(addresses.subList(3, 6));
