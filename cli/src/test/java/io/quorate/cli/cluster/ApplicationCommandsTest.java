@@ -7,6 +7,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.cli.Cli;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,8 @@ class ApplicationCommandsTest {
         app.await(3, "kv health", "healthy");
 
         app.done(1, "cluster snapshot --node 3");
-        assertThat(third.engine().status().snapshotPosition()).isPositive();
+        // The status is published just after the snapshot's outcome.
+        TestNodes.await(() -> third.engine().status().snapshotPosition() > 0);
         assertThat(app.done(1, "cluster switch-engine", next).out())
                 .contains("which is ignored; name " + next + " in the config")
                 .doesNotContain("not confirmed", "consensus.engine");

@@ -49,7 +49,7 @@ class ClusterCommandTest {
             assertThat(promoted.exit()).as(promoted.err()).isZero();
             assertThat(member(promoted, 4).get("role")).isEqualTo("voter");
 
-            int leader = cluster.leader();
+            int leader = cluster.awaitLeader();
             Cli removed = cluster.cluster("remove", Integer.toString(leader), "--json");
             assertThat(removed.exit()).as(removed.err()).isZero();
             assertThat((List<?>) removed.json().get("members")).hasSize(3);
@@ -74,7 +74,7 @@ class ClusterCommandTest {
             Cli status = Cli.run("status", "--group", "7", "--endpoints", cluster.endpoint(1), "--timeout", "60");
             assertThat(status.err()).contains("has no groups");
             assertThat(cluster.cluster("reject", "1", "--yes").err()).contains("this is a key-value server");
-            String leader = cluster.endpoint(cluster.leader());
+            String leader = cluster.endpoint(cluster.awaitLeader());
             Cli found = Cli.run("cluster", "found", "--endpoints", leader, "--timeout", "60");
             assertThat(found.out()).as(found.err()).contains("nothing was changed");
         }
@@ -144,7 +144,7 @@ class ClusterCommandTest {
     @Test
     void leadershipGoesToTheNamedVoterOrToTheMostUpToDate() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
-            int first = cluster.leader();
+            int first = cluster.awaitLeader();
             int target = first % 3 + 1;
             Cli sent = cluster.cluster("transfer-leader", Integer.toString(target), "--json");
             assertThat(sent.exit()).as(sent.err()).isZero();
@@ -163,6 +163,11 @@ class ClusterCommandTest {
     void snapshotsDigestsAndExplanationsAreOfAllNodes() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
             put(cluster, "key");
+            // A put waits only for a majority, and a node that has applied nothing has no snapshot to take.
+            for (int id = 1; id <= 3; id++) {
+                Node node = cluster.node(id);
+                TestNodes.await(() -> node.engineStatus().orElseThrow().applied() > 0);
+            }
             Cli snapshots = cluster.cluster("snapshot", "--json");
             assertThat(snapshots.exit()).as(snapshots.err()).isZero();
             assertThat((List<?>) snapshots.json().get("snapshots"))
@@ -267,11 +272,11 @@ class ClusterCommandTest {
     @ValueSource(strings = {"raft", "paxos"})
     void noVoteIsTakenAwayThatTheClusterNeeds(String engine) throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, engine)) {
-            int down = cluster.leader() % 3 + 1;
+            int down = cluster.awaitLeader() % 3 + 1;
             String needed = Integer.toString(down % 3 + 1);
-            TestNodes.await(() -> cluster.silenceMillis(down) >= 0);
+            TestNodes.await(() -> cluster.silenceMillis(down).orElse(-1) >= 0);
             cluster.stop(down);
-            TestNodes.await(() -> ContactWatch.isSilent(cluster.silenceMillis(down)));
+            TestNodes.await(() -> cluster.silenceMillis(down).stream().anyMatch(ContactWatch::isSilent));
             for (String command : List.of("remove", "demote")) {
                 Cli refused = cluster.cluster(command, needed);
                 assertThat(refused.err()).contains("do not answer: [" + down + "]");
@@ -310,7 +315,7 @@ class ClusterCommandTest {
                 assertThat(refused.exit()).as(command[0]).isEqualTo(1);
                 assertThat(refused.err()).contains("server.admin = \"local\"");
             }
-            assertThat(cluster.node(cluster.leader())
+            assertThat(cluster.node(cluster.awaitLeader())
                             .engineStatus()
                             .orElseThrow()
                             .membership()

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Three nodes in this process, and a fourth that may join them. */
@@ -43,7 +44,7 @@ final class GrowingCluster implements AutoCloseable {
         for (int id = 1; id < JOINING; id++) {
             cluster.start(id);
         }
-        TestNodes.await(() -> cluster.leader() > 0);
+        cluster.awaitLeader();
         return cluster;
     }
 
@@ -117,13 +118,25 @@ final class GrowingCluster implements AutoCloseable {
         return leader;
     }
 
-    /** How long the leader has not heard of a node. */
-    long silenceMillis(int id) {
-        return node(leader()).engineStatus().orElseThrow().peers().stream()
+    /** Waits until a node leads, and returns it. */
+    int awaitLeader() {
+        int[] seen = {0};
+        TestNodes.await(() -> {
+            seen[0] = leader();
+            return seen[0] > 0;
+        });
+        return seen[0];
+    }
+
+    /** How long the leader has not heard of another node; empty during an election. */
+    OptionalLong silenceMillis(int id) {
+        return running.values().stream()
+                .map(node -> node.engineStatus().orElseThrow())
+                .filter(EngineStatus::leading)
+                .flatMap(status -> status.peers().stream())
                 .filter(peer -> peer.id().value() == id)
                 .mapToLong(EngineStatus.Peer::sinceContactMillis)
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     Cli cluster(String command, String... args) {

@@ -148,9 +148,8 @@ class ScheduledBackupsTest {
             awaitSnapshot("quorate", put(cluster.endpoints(), "first"));
             succeeded(cluster.cluster("switch-engine", "paxos"));
             second = put(cluster.endpoints(), "second");
-            TestNodes.await(() -> cluster.leader() > 0);
-            cluster.stop(cluster.leader());
-            TestNodes.await(() -> cluster.leader() > 0);
+            cluster.stop(cluster.awaitLeader());
+            cluster.awaitLeader();
             put(cluster.endpoints(), "third");
             beforeMistake = Instant.now();
             kv(cluster.endpoints(), "create-cf", "orders");

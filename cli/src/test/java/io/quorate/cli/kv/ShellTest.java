@@ -313,6 +313,8 @@ class ShellTest extends StandaloneNode {
         piped("put user-1 a", "put user-2 a", "put \"two words\" a", "create-cf users");
         try (Shell shell =
                 new Shell(settings(), new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()))) {
+            // A completion has only a second, which connecting must not use up.
+            shell.client().status(false).join();
             ShellCompleter completer = new ShellCompleter(shell);
             assertThat(completer.candidates(List.of(), "b")).containsExactly("begin");
             assertThat(completer.candidates(List.of(), "he")).containsExactly("health", "help");
