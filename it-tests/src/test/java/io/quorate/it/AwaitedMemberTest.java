@@ -17,11 +17,15 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.it.Brittle.Code;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -293,18 +297,44 @@ class AwaitedMemberTest {
     /** Leaves the folders of an idle group as they were before its replicas were closed. */
     private void killAll(int... ids) throws IOException {
         for (int id : ids) {
-            Path source = group.folder(id);
-            try (Stream<Path> files = Files.walk(source)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, folder.resolve("copy-" + id).resolve(source.relativize(file)));
-                }
-            }
+            await(
+                    "node " + id + " to leave its files alone",
+                    () -> copyIfQuiet(group.folder(id), folder.resolve("copy-" + id)));
         }
         group.stop(ids);
         for (int id : ids) {
             DurableFiles.deleteTree(group.folder(id));
             Files.move(folder.resolve("copy-" + id), group.folder(id));
         }
+    }
+
+    /** An idle replica may still prepare a segment or replace a note. No kill leaves a copy from across that. */
+    private static boolean copyIfQuiet(Path source, Path copy) {
+        try {
+            DurableFiles.deleteTree(copy);
+            Map<Path, FileTime> before = changeTimes(source);
+            for (Path file : before.keySet()) {
+                Files.copy(file, copy.resolve(source.relativize(file)));
+            }
+            return before.equals(changeTimes(source));
+        } catch (NoSuchFileException renamed) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Each folder comes before its files. */
+    private static Map<Path, FileTime> changeTimes(Path root) throws IOException {
+        Map<Path, FileTime> times = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.toList()) {
+                times.put(file, Files.getLastModifiedTime(file));
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return times;
     }
 
     private void assertOldCodeBringsBack(int... ids) throws IOException {

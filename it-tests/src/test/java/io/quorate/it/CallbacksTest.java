@@ -64,7 +64,7 @@ class CallbacksTest {
         group.replica(1).admin().members().thenRun(() -> results.add(thread()));
 
         group.start(2, 3);
-        Polling.await(() -> results.size() == 3);
+        Polling.await(() -> results.size() == 3 && !threads.isEmpty());
 
         assertThat(results).containsOnly("replica-callbacks");
         assertThat(threads).containsOnly("replica-callbacks");
@@ -118,8 +118,15 @@ class CallbacksTest {
         // The second read must not wait for a command, which would time out instead.
         join(typed.read(() -> 0));
         Executor elsewhere = task -> new Thread(task, "workload").start();
-        Supplier<?> query = () -> CompletableFuture.supplyAsync(() -> join(typed.read(() -> 0)), elsewhere)
-                .join();
+        Supplier<?> query = () -> {
+            Thread querying = Thread.currentThread();
+            Supplier<Integer> second = () -> {
+                // A read gets its limit only if it finds the query waiting.
+                Polling.await("the query to wait", () -> querying.getState() == Thread.State.WAITING);
+                return join(typed.read(() -> 0));
+            };
+            return CompletableFuture.supplyAsync(second, elsewhere).join();
+        };
 
         assertThatThrownBy(() -> join(typed.read(query)))
                 .hasMessageContaining("must not wait for its own replica")

@@ -14,6 +14,8 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Providers;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
@@ -35,8 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +75,9 @@ final class ChangingCluster implements AutoCloseable {
 
     private final ClusterId name = new ClusterId("changing-" + NUMBER.incrementAndGet());
     private final Path directory;
-    private final Map<Integer, Node> running = new TreeMap<>();
+
+    /** Writers look for the leader here while a test stops and starts nodes. */
+    private final Map<Integer, Node> running = new ConcurrentSkipListMap<>();
 
     ChangingCluster(Path directory) {
         this.directory = directory;
@@ -247,6 +251,23 @@ final class ChangingCluster implements AutoCloseable {
             pause();
         }
         throw new AssertionError("nobody took " + command);
+    }
+
+    /** Writes a command again if a leader that was deposed has lost it. */
+    void writeForSure(String command) {
+        await("the command " + command, () -> write(command) || isApplied(command));
+    }
+
+    private boolean isApplied(String command) {
+        Node reader = nodes().getFirst();
+        await(
+                "a read",
+                () -> reader.engine()
+                                .read(ReadMode.LINEARIZABLE)
+                                .toCompletableFuture()
+                                .join()
+                        instanceof ReadResult.Ready);
+        return reader.commands().all().contains(command);
     }
 
     private static void pause() {

@@ -97,12 +97,20 @@ class DigestsTest {
             join(group.at(1).submit("a"));
             join(group.at(3).read(() -> group.journal(3).commands.set(0, "b")));
 
-            CompletableFuture<StateComparison> result =
-                    group.replica(2).admin().digest().toCompletableFuture();
-            while (!result.isDone()) {
-                join(group.at(1).submit("c"));
-            }
-            assertThat(result.join().differing()).containsExactly(NodeId.of(3));
+            await("the digests of all members", () -> {
+                CompletableFuture<StateComparison> result =
+                        group.replica(2).admin().digest().toCompletableFuture();
+                while (!result.isDone()) {
+                    join(group.at(1).submit("c"));
+                }
+                StateComparison states = result.join();
+                // A member that answers late is left out, and has no digest.
+                if (states.members().stream().anyMatch(member -> member.digest().isEmpty())) {
+                    return false;
+                }
+                assertThat(states.differing()).containsExactly(NodeId.of(3));
+                return true;
+            });
             assertThat(group.replica(3).failure()).isEmpty();
         }
     }

@@ -75,12 +75,12 @@ class EngineChangeTest {
     @Test
     void allNodesComeBackWithTheEngineThatServedLast() throws InterruptedException {
         try (ChangingCluster cluster = new ChangingCluster(directory).startAll()) {
-            cluster.write("before");
+            cluster.writeForSure("before");
             cluster.change(EngineChange.to("paxos").with(Map.of("quorum", "simple:2,2")));
-            cluster.write("after");
+            cluster.writeForSure("after");
             cluster.stopAll();
             cluster.startAll();
-            cluster.write("at last");
+            cluster.writeForSure("at last");
             await("all commands", () -> cluster.node(1).commands().all().size() == 3);
             assertThat(cluster.node(1).commands().all()).containsExactly("before", "after", "at last");
             assertThat(cluster.node(1).engine().quorum()).isEqualTo("simple:2,2");
@@ -122,9 +122,14 @@ class EngineChangeTest {
                 .hasMessageContaining("the engine stays as it is")
                 .hasMessageContaining(why);
         cluster.write("two");
-        ChangingCluster.Node leader = cluster.leader();
-        assertThat(leader).isNotNull();
-        assertThat(leader.switchable().generation().orElseThrow().number()).isZero();
+        await("a leader", () -> {
+            ChangingCluster.Node leader = cluster.leader();
+            if (leader != null) {
+                assertThat(leader.switchable().generation().orElseThrow().number())
+                        .isZero();
+            }
+            return leader != null;
+        });
     }
 
     /** As a build does that knows nothing of generations. */
@@ -194,7 +199,7 @@ class EngineChangeTest {
             for (Thread thread : threads) {
                 thread.join();
             }
-            cluster.write("last");
+            cluster.writeForSure("last");
             for (ChangingCluster.Node node : cluster.nodes()) {
                 await("the last command", () -> node.commands().all().contains("last"));
                 List<String> all = node.commands().all();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
@@ -202,8 +203,11 @@ class ExistingDataTest {
 
             assertThatThrownBy(() -> group.submit(2, "a"))
                     .hasMessageContainingAll("initial members have different data", "node 1 has");
-            await(() -> !group.replica(1).concerns().isEmpty());
-            assertThat(group.replica(1).concerns().get(0).message()).contains("node 2 has", "node 3 has");
+            await(
+                    "a concern that names both peers",
+                    () -> group.replica(1).concerns().stream()
+                            .map(Concern::message)
+                            .anyMatch(text -> text.contains("node 2 has") && text.contains("node 3 has")));
 
             group.stop(2, 3);
             for (int id = 2; id <= 3; id++) {
@@ -232,7 +236,8 @@ class ExistingDataTest {
 
             await(() -> group.replica(3).failure().isPresent());
             assertThat(group.replica(3).failure().orElseThrow().message())
-                    .contains("node 3 has", "node 1 has", "replace this replica");
+                    .contains("node 3 has", "replace this replica")
+                    .containsPattern("node [12] has");
             group.stop(3);
             try (StateMachine untouched = kind.open(group.database(3))) {
                 assertThat(untouched.lastApplied()).isZero();

@@ -319,6 +319,7 @@ class FailedCommandTest {
     @CsvSource({"raft, MEMORY", "paxos, SQLITE"})
     void aCommandWaitsWhileAllDisksAreFullAndThenSucceedsEverywhere(String engine, Brittle kind) throws IOException {
         AtomicBoolean isFull = new AtomicBoolean(true);
+        AtomicBoolean hasSeenConcern = new AtomicBoolean();
         AtomicInteger ofFirst = new AtomicInteger();
         AtomicInteger ofOthers = new AtomicInteger();
         UncheckedIOException full = new UncheckedIOException(new IOException("No space left on device"));
@@ -329,7 +330,7 @@ class FailedCommandTest {
                             if (ofFirst.incrementAndGet() == 1) {
                                 throw full;
                             }
-                            await("further attempts", () -> ofOthers.get() >= 4);
+                            await("further attempts", () -> hasSeenConcern.get() && ofOthers.get() >= 4);
                             isFull.set(false);
                         }
                     },
@@ -352,6 +353,7 @@ class FailedCommandTest {
                     () -> group.concern(2, "command-failed")
                             .filter(concern -> concern.remedy().contains("free disk space"))
                             .isPresent());
+            hasSeenConcern.set(true);
             assertThat(join(result)).isEqualTo("b#2");
             group.assertAllHave("a", "b");
             assertThat(group.failedAt(2).rejected()).isZero();

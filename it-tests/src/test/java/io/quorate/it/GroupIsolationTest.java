@@ -245,7 +245,7 @@ class GroupIsolationTest {
 
         join(cluster.replica(2, 0).submit(Bytes.utf8("a")));
 
-        await("the failure", () -> failing.failure().isPresent());
+        await("the failure", () -> failing.engine().status().failure().isPresent());
         assertThat(cluster.node(1).status().failed()).isEqualTo(1);
         assertThat(join(cluster.submit(1, 1, "b"))).isEqualTo("1");
         failing.close();

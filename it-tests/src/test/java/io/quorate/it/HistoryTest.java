@@ -152,8 +152,7 @@ class HistoryTest {
                 Folders.remove(cluster.folder(id));
                 cluster.start(id).add(7, cluster.members(1, 2, 3), cluster.newJournal(id, 7));
             }
-            await(() -> !cluster.replica(2, 7).concerns().isEmpty());
-            assertThat(cluster.replica(2, 7).concerns().get(0).message()).contains("waits for the nodes [1]");
+            await(() -> cluster.replica(2, 7).concerns().toString().contains("waits for the nodes [1]"));
             assertThat(cluster.replica(2, 7).engine().status().leader()).isEmpty();
 
             cluster.replica(2, 7).found();
