@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import static io.quorate.it.Polling.awaitEqualStates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Codec;
@@ -110,14 +111,7 @@ final class RecordedApplication {
             group.get(0).submit("new", "in-snapshot");
             assertThat(group.get(1).submit("newer", "in-log"))
                     .isEqualTo("in-snapshot;in-log;in-snapshot again;in-log again;");
-            assertThat(group.get(0)
-                            .replica
-                            .admin()
-                            .digest()
-                            .toCompletableFuture()
-                            .join()
-                            .isEqual())
-                    .isTrue();
+            awaitEqualStates(group.get(0).replica);
         });
     }
 

@@ -103,6 +103,14 @@ class RemoteClientTest {
         return parts.add(builder.connect()).typed(Codec.STRING, Codec.LONG);
     }
 
+    /** A client asks for the members from time to time, and more often while it is in use. */
+    private void awaitSecondPort(RemoteClient client, RemoteGroup<String, Long> group) {
+        await("the client to know node 2", () -> {
+            join(group.query(RemoteCounter.COUNT, null));
+            return client.endpoints().contains(port(2));
+        });
+    }
+
     private static <T> T join(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
     }
@@ -221,12 +229,9 @@ class RemoteClientTest {
         FeedReader<String, Long> reader = FeedReader.of(group.feed(FeedPlace.START));
         Replica second = start(2, 2, 1 << 20, Map.of());
         join(first.admin().add(members(2).get(1)));
-        join(first.admin().transferLeadership(NodeId.of(2)));
+        NodeCluster.lead(first, 2);
 
-        await("the client to know the new member", () -> {
-            join(group.query(RemoteCounter.COUNT, null));
-            return client.endpoints().contains(port(2));
-        });
+        awaitSecondPort(client, group);
         join(second.admin().remove(NodeId.of(1)));
         first.close();
 
@@ -302,8 +307,10 @@ class RemoteClientTest {
     void feedResumesWhereItsPlaceIsKeptAndSaysWhenItIsGoneEverywhere() {
         start(1, 2, 2_000, Map.of());
         start(2, 2, 50_000, Map.of());
-        RemoteGroup<String, Long> group = connect(builder());
+        RemoteClient client = parts.add(builder().connect());
+        RemoteGroup<String, Long> group = client.typed(Codec.STRING, Codec.LONG);
         Position early = submit(group, 100);
+        awaitSecondPort(client, group);
         assertThat(FeedReader.of(group.feed(FeedPlace.START)).upTo(early)).hasSize(100);
 
         Position late = submit(group, 1_000);

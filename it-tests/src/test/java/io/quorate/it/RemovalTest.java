@@ -102,7 +102,7 @@ class RemovalTest {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.commandsAt(1);
-            join(group.replica(1).admin().transferLeadership(role.equals("leader") ? THREE : ONE));
+            NodeCluster.lead(group.replica(1), role.equals("leader") ? 3 : 1);
             if (role.equals("learner")) {
                 join(group.replica(1).admin().demote(THREE));
             }
@@ -147,7 +147,7 @@ class RemovalTest {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.commandsAt(1);
-            join(group.replica(1).admin().transferLeadership(ONE));
+            NodeCluster.lead(group.replica(1), 1);
             transports.get(3).unlisten(ReservedGroups.SUBMIT);
             CompletionStage<String> inFlight = group.at(3).submit("b");
             await(() -> group.commandsAt(1).contains("b"));

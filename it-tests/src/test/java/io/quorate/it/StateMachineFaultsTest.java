@@ -226,7 +226,7 @@ class StateMachineFaultsTest {
         }
         Replica replica = cluster.replica(1, group);
         join(replica.submit(COMMAND));
-        join(replica.admin().transferLeadership(NodeId.of(1)));
+        NodeCluster.lead(replica, 1);
         join(replica.read(() -> 0));
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
+import io.quorate.api.Replica;
 import io.quorate.api.StateComparison;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.store.rocksdb.KeyValues;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -144,12 +146,23 @@ class StoreUpgradeTest {
             group.start(1, 2, 3);
             group.submit(1, "INSERT INTO same VALUES (1); INSERT INTO paths VALUES (LOCAL)");
 
-            StateComparison comparison = join(group.replica(2).admin().digest());
+            StateComparison comparison = compareAll(group.replica(2));
 
             assertThat(comparison.members())
                     .allSatisfy(member -> assertThat(member.detail()).endsWith(", in paths"));
             assertThat(concerns(group)).contains("in paths").doesNotContain("CanonicalState");
         }
+    }
+
+    /** Asks again while a member is too slow to answer. */
+    private static StateComparison compareAll(Replica replica) {
+        AtomicReference<StateComparison> last = new AtomicReference<>();
+        await("the digests of all members", () -> {
+            last.set(join(replica.admin().digest()));
+            return last.get().members().stream()
+                    .noneMatch(member -> member.digest().isEmpty());
+        });
+        return last.get();
     }
 
     /** Each command fills a batch, so the later ones of that batch are applied in further ones. */

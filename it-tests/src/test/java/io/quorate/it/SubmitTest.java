@@ -9,6 +9,7 @@ import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReplicaBuilder;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,22 @@ class SubmitTest {
         Throwable failure = join(stage.handle((result, thrown) -> thrown));
         assertThat(failure).as("the failure").isNotNull();
         return (ConsensusException) (failure instanceof CompletionException ? failure.getCause() : failure);
+    }
+
+    /** Returns the leader. A follower may name it before its own status does, and until then it refuses proposals. */
+    private int proposeAtLeader(String command) {
+        AtomicInteger leader = new AtomicInteger();
+        await("a leader that knows it", () -> {
+            leader.set(group.replica(1)
+                    .engine()
+                    .status()
+                    .leader()
+                    .map(NodeId::value)
+                    .orElse(1));
+            return group.replica(leader.get()).engine().status().leading();
+        });
+        join(group.replica(leader.get()).propose(Bytes.utf8(command))).orElseThrow();
+        return leader.get();
     }
 
     private List<CompletionStage<String>> submitMany(int id, String prefix) {
@@ -291,8 +309,7 @@ class SubmitTest {
         create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(1))));
         group.start(1, 2);
         group.replica(1).found();
-        int leader = group.leader();
-        join(group.replica(leader).propose(Bytes.utf8("old"))).orElseThrow();
+        int leader = proposeAtLeader("old");
         assertThat(group.replica(leader).writeProblem()).as("before any submit").isEmpty();
 
         // Every attempt must fail. On a slow machine, one may time out before it learns why.
@@ -328,7 +345,7 @@ class SubmitTest {
     void aPeerWhoseStateWouldLoseItsSessionsPreventsTheFirstSubmit() throws Exception {
         create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(1))));
         group.start(1, 2, 3);
-        join(group.replica(group.leader()).propose(Bytes.utf8("old"))).orElseThrow();
+        proposeAtLeader("old");
         await("node 1 to apply", () -> group.journal(1).lastApplied() > 0);
         group.stop(1);
         group.start(1, group.journal(1));
