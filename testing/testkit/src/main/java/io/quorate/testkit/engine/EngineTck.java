@@ -379,10 +379,11 @@ public abstract class EngineTck {
             } else if (handsOver(cluster)) {
                 cluster.await("another leader", () -> leader.status().epoch() > epoch);
             }
+            long least = Math.min(leader.status().epoch(), epoch + 1);
             for (EngineCluster.Node node : cluster.nodes()) {
-                // Wait until the node knows a leader. Otherwise it might be a candidate, and win
+                // Wait until the node knows a leader since the handover. Otherwise it might be a candidate, and win
                 // its election between this check and the call of handOver.
-                if (!cluster.awaitStatus(List.of(node), now -> now.leader().isPresent())
+                if (!cluster.awaitStatus(List.of(node), now -> now.leader().isPresent() && now.epoch() >= least)
                         .leading()) {
                     assertThat(node.engine().handOver().toCompletableFuture().join())
                             .isFalse();

@@ -106,7 +106,10 @@ public abstract class HostsTck {
         faults.forEach(Runnable::run);
     }
 
-    /** Starts a new process of a node at node 2's port. */
+    /**
+     * Starts a new process of a node at node 2's port. A test that uses {@link #HERE} starts there first, since a port
+     * that is free elsewhere may belong to another program there.
+     */
     private Transport start(NodeId node, String ip, Arrivals arrivals, Map<String, String> settings) {
         Handshake usual = handshake(node);
         Handshake fresh = new Handshake(
@@ -156,12 +159,13 @@ public abstract class HostsTck {
     void anAnswerThatComesAfterTheConnectTimeoutIsUsed() {
         startTwo(HERE);
         names.publish(NAME, HERE);
-        names.delay(Duration.ofMillis(2_500));
+        names.silence();
         Transport one = startOne("connect_timeout", "1s");
         await("an attempt to fail", () -> !problem(one, TWO).isEmpty());
         if (runsOptionalChecks()) {
             assertThat(problem(one, TWO)).contains("name server", NAME);
         }
+        names.delay(Duration.ofMillis(2_500));
         sendUntilItArrives(one, TWO, "late", atTwo);
         assertThat(names.waitingMax()).as("lookups of one name at a time").isEqualTo(1);
     }
@@ -373,12 +377,13 @@ public abstract class HostsTck {
     @Test
     void aConnectionToAVanishedHostIsGivenUpOnceThePeerCallsFromElsewhere() {
         assumeOptionalChecks();
+        Transport moved = startTwo(HERE);
         TcpProxy oldHost = proxyAt(THERE, start(TWO, ELSEWHERE, new Arrivals(), PATIENT));
         names.publish(NAME, THERE);
         Transport one = startOne();
         awaitConnected(one, TWO);
         oldHost.vanish();
-        call(startTwo(HERE), one);
+        call(moved, one);
         sendUntilItArrives(one, TWO, "found", atTwo);
     }
 
@@ -401,11 +406,11 @@ public abstract class HostsTck {
     @Test
     void aSecondProcessWithThePeersIdNeverTakesItsPlace() {
         assumeOptionalChecks();
+        Transport copy = start(TWO, HERE, new Arrivals(), PATIENT);
         Transport real = startTwo(THERE);
         names.publish(NAME, THERE);
         Transport one = startOne();
         awaitConnected(one, TWO);
-        Transport copy = start(TWO, HERE, new Arrivals(), PATIENT);
         call(real, one);
         call(copy, one);
         await(

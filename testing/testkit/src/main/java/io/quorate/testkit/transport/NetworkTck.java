@@ -121,11 +121,14 @@ public abstract class NetworkTck extends NetworkFixture {
         proxy.refuse();
         proxy.reset();
         await("the loss", () -> !link(one, TWO).connected());
-        long before = link(one, TWO).dropped();
-        await("the queue to close", () -> !one.send(Channel.MESSAGES, envelope(ONE, TWO, "x")));
-        assertThat(one.send(Channel.MESSAGES, envelope(ONE, TWO, "y"))).isFalse();
-        assertThat(link(one, TWO).dropped()).isGreaterThan(before);
-        assertThat(link(one, TWO).queued()).isZero();
+        // One attempt follows the loss at once, and opens the queue again until it has failed.
+        await("envelopes to be refused and counted, with none left in the queue", () -> {
+            long before = link(one, TWO).dropped();
+            boolean isTaken = one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"))
+                    || one.send(Channel.MESSAGES, envelope(ONE, TWO, "y"));
+            PeerLink after = link(one, TWO);
+            return !isTaken && after.dropped() >= before + 2 && after.queued() == 0;
+        });
     }
 
     @Test
@@ -308,8 +311,9 @@ public abstract class NetworkTck extends NetworkFixture {
         });
         proxy.heal();
         await("all to leave", () -> link(one, TWO).sent() == taken.get());
+        await("a batch to be counted", () -> link(one, TWO).batches() > 0);
         PeerLink after = link(one, TWO);
-        assertThat(after.batches()).isPositive().isLessThan(after.sent());
+        assertThat(after.batches()).isLessThan(after.sent());
         assertThat(after.envelopesPerBatch()).isGreaterThan(1);
         await("all to be written", () -> link(one, TWO).wireBytes() > 1_000 * taken.get());
         // Wait, since the two counters are not updated atomically, and a ping may change them at

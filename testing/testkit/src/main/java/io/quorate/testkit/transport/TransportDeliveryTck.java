@@ -84,7 +84,14 @@ abstract class TransportDeliveryTck extends TransportFixture {
         });
         while (answers.get() < rounds) {
             int before = answers.get();
-            await("answers to answers", () -> answers.get() > before || before >= rounds);
+            // Any envelope may be lost, and then the rounds end.
+            AtomicInteger polls = new AtomicInteger();
+            await("answers to answers", () -> {
+                if (polls.incrementAndGet() % 100 == 0) {
+                    ends[0].send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
+                }
+                return answers.get() > before || before >= rounds;
+            });
         }
         assertThat(within).hasValue(0);
     }
