@@ -8,6 +8,7 @@ import io.quorate.api.EngineListener;
 import io.quorate.api.TypedReplica;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -119,13 +120,14 @@ class CallbacksTest {
         join(typed.read(() -> 0));
         Executor elsewhere = task -> new Thread(task, "workload").start();
         Supplier<?> query = () -> {
-            Thread querying = Thread.currentThread();
-            Supplier<Integer> second = () -> {
-                // A read gets its limit only if it finds the query waiting.
-                Polling.await("the query to wait", () -> querying.getState() == Thread.State.WAITING);
-                return join(typed.read(() -> 0));
-            };
-            return CompletableFuture.supplyAsync(second, elsewhere).join();
+            CompletableFuture<Integer> second =
+                    CompletableFuture.supplyAsync(() -> join(typed.read(() -> 0)), elsewhere);
+            // The query still computes when the second read finds it, and only then begins to wait.
+            long until = System.nanoTime() + Duration.ofMillis(300).toNanos();
+            while (System.nanoTime() < until) {
+                Thread.onSpinWait();
+            }
+            return second.join();
         };
 
         assertThatThrownBy(() -> join(typed.read(query)))

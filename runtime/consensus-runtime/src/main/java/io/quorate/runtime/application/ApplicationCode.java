@@ -141,10 +141,9 @@ public final class ApplicationCode {
         return running != null && running.runsHere() ? running : null;
     }
 
-    /** The query that has locked the state, if it is blocked; else null. */
-    public @Nullable LockingQuery waitingQuery() {
-        LockingQuery running = lockingQuery.get();
-        return running != null && running.isWaiting() ? running : null;
+    /** The query that has locked the state; null if there is none. */
+    public @Nullable LockingQuery runningQuery() {
+        return lockingQuery.get();
     }
 
     public boolean isRunning(LockingQuery query) {

@@ -8,7 +8,7 @@ public final class LockingQuery {
         return thread.equals(Thread.currentThread());
     }
 
-    boolean isWaiting() {
+    public boolean isWaiting() {
         Thread.State state = thread.getState();
         return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
     }

@@ -5,7 +5,6 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.internal.FutureFailure;
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.application.LockingQuery;
 import java.util.concurrent.CompletableFuture;
@@ -55,21 +54,25 @@ record PendingQuery<T>(
             onValue(queried.join(), stillValid);
         } else {
             then(next.deliver(queried), value -> onValue(value, stillValid));
-            limitWaitForBlockedQuery();
+            LockingQuery ahead = replica.code().runningQuery();
+            if (ahead != null) {
+                limitWaitFor(ahead);
+            }
         }
     }
 
-    /** That query may wait for this one, which it has had another thread ask for. */
-    private void limitWaitForBlockedQuery() {
-        ApplicationCode code = replica.code();
-        LockingQuery blocked = code.waitingQuery();
-        if (blocked != null) {
-            replica.callbacks().onTimeout(result, SubmitLimits.DEFAULT.timeout(), () -> {
-                if (code.isRunning(blocked)) {
-                    FutureFailure.fail(result, blocked.deadlock());
-                }
-            });
-        }
+    /** That query may have had another thread ask for this one, and may begin to wait for it at any time. */
+    private void limitWaitFor(LockingQuery ahead) {
+        replica.callbacks().onTimeout(result, SubmitLimits.DEFAULT.timeout(), () -> {
+            if (!replica.code().isRunning(ahead)) {
+                return;
+            }
+            if (ahead.isWaiting()) {
+                FutureFailure.fail(result, ahead.deadlock());
+            } else {
+                limitWaitFor(ahead);
+            }
+        });
     }
 
     /** If the lease has expired during the query, it is repeated as a linearizable read. */
