@@ -82,10 +82,15 @@ public final class HttpFrontEnd implements AutoCloseable {
      * byte must not hold a thread.
      */
     private void runWithin(Duration limit, Runnable exchange) {
-        FutureTask<Boolean> running = new FutureTask<>(exchange, true);
-        Future<?> timeout = timer.schedule(() -> running.cancel(true), limit.toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<Boolean> late = new CompletableFuture<>();
+        // The time begins within the task: one that is cancelled before it runs would leave its connection open.
+        FutureTask<Boolean> running = new FutureTask<>(() -> {
+            Future<?> timeout = timer.schedule(() -> late.complete(true), limit.toNanos(), TimeUnit.NANOSECONDS);
+            exchange.run();
+            return timeout.cancel(false);
+        });
+        late.thenRun(() -> running.cancel(true));
         running.run();
-        timeout.cancel(false);
     }
 
     private static HttpServer listen(InetSocketAddress address, Optional<SSLContext> tls) throws IOException {
