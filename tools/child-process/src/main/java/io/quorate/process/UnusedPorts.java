@@ -87,9 +87,16 @@ public final class UnusedPorts {
     private static void claimNextSlice() throws IOException {
         for (int tried = 0; tried < 2 * SLICES; tried++) {
             int first = next < END ? next : FIRST;
-            if ((tried >= SLICES || isUnused(first)) && claim(first)) {
-                next = first + 1;
-                return;
+            // The claim comes first, since a probe could take a port from the slice's owner.
+            if (claim(first)) {
+                if (tried >= SLICES || isUnused(first)) {
+                    if (CLAIMS.size() > CLAIMS_MAX) {
+                        CLAIMS.removeFirst().close();
+                    }
+                    next = first + 1;
+                    return;
+                }
+                CLAIMS.removeLast().close();
             }
             next = first + SLICE;
         }
@@ -112,12 +119,9 @@ public final class UnusedPorts {
     private static boolean claim(int port) throws IOException {
         try {
             CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+            return true;
         } catch (BindException e) {
             return false;
         }
-        if (CLAIMS.size() > CLAIMS_MAX) {
-            CLAIMS.remove().close();
-        }
-        return true;
     }
 }
