@@ -195,6 +195,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
     }
 
     private void restoreApplication(Map<String, String> config, OpenParts temporary) throws IOException {
+        data.refuseConfig(given());
         DataFolders folders = data.folders(given(), NamespaceChoices.WITH, NamespaceChoices.WITHOUT);
         BackupInput input = read(config, temporary);
         if (!input.further().isEmpty()) {

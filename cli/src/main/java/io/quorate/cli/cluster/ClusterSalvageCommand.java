@@ -95,6 +95,7 @@ final class ClusterSalvageCommand extends ClusterCommand {
             data.takeFrom(ConfigFiles.readApplication(configFile, overrides.all()), nodes);
         }
         if (data.isGiven()) {
+            data.refuseConfig(given());
             salvageApplication(data.folders(given(), Uses.NAMESPACE));
             return ExitCode.DONE;
         }

@@ -54,12 +54,16 @@ final class DataOption {
         paths = meant.stream().map(config::replicaFolder).distinct().toList();
     }
 
-    /** @param ofServer the command's options that describe a server */
-    DataFolders folders(GivenOptions given, String... ofServer) {
-        given.refuse("is for the key-value server, and not for an application", ofServer);
+    /** For a command that could {@link #takeFrom} a config instead. */
+    void refuseConfig(GivenOptions given) {
         if (given.has(NAME)) {
             given.refuse("is not for " + NAME + ", which names the folders itself", "--config", "--node", "--set");
         }
+    }
+
+    /** @param ofServer the command's options that describe a server */
+    DataFolders folders(GivenOptions given, String... ofServer) {
+        given.refuse("is for the key-value server, and not for an application", ofServer);
         for (Path path : paths) {
             Path folder = path.toAbsolutePath().normalize();
             if (isOfServer(folder)
