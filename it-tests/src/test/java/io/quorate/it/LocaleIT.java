@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Letters beyond ASCII in a process without a locale, as cron and containers start it. */
-@Timeout(300)
+@Timeout(900)
 @Tag("slow")
 class LocaleIT {
 

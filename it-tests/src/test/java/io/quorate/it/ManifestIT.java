@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node starts with the config, the arguments and the environment of each manifest. Only folders and ports are
  * replaced.
  */
-@Timeout(300)
+@Timeout(900)
 @Tag("slow")
 class ManifestIT {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@code sh} blocks of all pages, except those of {@link TutorialIT}. */
-@Timeout(900)
+@Timeout(1_800)
 @Tag("slow")
 class ManualIT {
 

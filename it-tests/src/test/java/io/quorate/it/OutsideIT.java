@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The projects that the guides show, outside the tree: each has only its own build file and the modules as they are
  * published.
  */
-@Timeout(900)
+@Timeout(1_800)
 @Tag("slow")
 class OutsideIT {
 

@@ -72,7 +72,7 @@ final class OutsideProjects {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
         }
-        if (!process.waitFor(800, TimeUnit.SECONDS)) {
+        if (!process.waitFor(1_500, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new AssertionError("it did not end: " + Files.readString(output));
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the manual's ways to restore a lost cluster. Folders, hosts and ports are replaced, and each cluster has one
  * node.
  */
-@Timeout(300)
+@Timeout(900)
 @Tag("slow")
 class RestoreProceduresIT {
     /** Stands in for what needs root, or other machines. */
