@@ -16,7 +16,7 @@ public interface ApplyObserver {
     /** The first of some commands whose changes are stored together is about to run. */
     default void onBegin() {}
 
-    default void onApplied(long position, KvCommand.Action action, KvOutcome outcome) {}
+    default void onApplied(long position, KvCommand command, KvOutcome outcome) {}
 
     /** The changes since {@link #onBegin} are in the store. */
     default void onStored() {}

@@ -161,7 +161,7 @@ final class StateWriter {
             }
             KvOutcome outcome = apply(command, changes);
             outcomes.add(outcome);
-            observer.onApplied(command.position(), command.command().action(), outcome);
+            observer.onApplied(command.position(), command.command(), outcome);
         }
         sessions.finishBatch(changes);
         history.finish(sessions.nowMillis(), !programs.used().isEmpty(), changes);

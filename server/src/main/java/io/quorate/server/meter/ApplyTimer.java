@@ -16,14 +16,19 @@ final class ApplyTimer implements ApplyObserver {
 
     private final SlowCommands culprits;
     private final LongSupplier nanoTime;
+    private final LongSupplier groupMillis;
+    private final long startedNanos;
     private final Durations steps = new Durations();
     private volatile boolean isApplying;
     private long stepStartNanos;
     private long commandStartNanos;
 
-    ApplyTimer(SlowCommands culprits, LongSupplier nanoTime) {
+    /** @param groupMillis the present time, as the group's commands count it */
+    ApplyTimer(SlowCommands culprits, LongSupplier nanoTime, LongSupplier groupMillis) {
         this.culprits = culprits;
         this.nanoTime = nanoTime;
+        this.groupMillis = groupMillis;
+        this.startedNanos = nanoTime.getAsLong();
     }
 
     @Override
@@ -34,13 +39,21 @@ final class ApplyTimer implements ApplyObserver {
     }
 
     @Override
-    public void onApplied(long position, KvCommand.Action action, KvOutcome outcome) {
+    public void onApplied(long position, KvCommand command, KvOutcome outcome) {
         long now = nanoTime.getAsLong();
-        if (now - commandStartNanos >= CULPRIT_NANOS_MIN) {
-            culprits.report(position, action, outcome, now - commandStartNanos);
+        if (now - commandStartNanos >= CULPRIT_NANOS_MIN && !isFromBeforeStart(command, now)) {
+            culprits.report(position, command.action(), outcome, now - commandStartNanos);
             now = nanoTime.getAsLong();
         }
         commandStartNanos = now;
+    }
+
+    /**
+     * Whether the replica replays a command, or catches up on it. The group has long applied such a command, and it is
+     * slow here because the process is cold.
+     */
+    private boolean isFromBeforeStart(KvCommand command, long now) {
+        return command.timeMillis() < groupMillis.getAsLong() - TimeUnit.NANOSECONDS.toMillis(now - startedNanos);
     }
 
     @Override

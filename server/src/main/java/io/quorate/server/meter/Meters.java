@@ -44,7 +44,10 @@ public final class Meters implements NodeService {
         this.store = store;
         this.scheduler = scheduler;
         this.lines = new SlowLines(node.self(), scheduler::nanoTime);
-        this.applies = new ApplyTimer(new SlowCommands(byProtocol), scheduler::nanoTime);
+        this.applies = new ApplyTimer(
+                new SlowCommands(byProtocol),
+                scheduler::nanoTime,
+                () -> System.currentTimeMillis() + store.timeOffset().millis());
         this.ofNative = of(NATIVE);
         ofNative.setStoredKeys(new NativeKeys(store, readers.forQueries()));
     }

@@ -20,17 +20,27 @@ import org.junit.jupiter.api.Test;
 
 class ApplyTimerTest {
 
+    private static final long START_MILLIS = 1_000_000;
+
     private final RequestMeter own = new RequestMeter(Meters.NATIVE, RequestMeter.Host.NONE);
     private final RequestMeter resp = new RequestMeter("resp", RequestMeter.Host.NONE);
     private long nowNanos;
     private long position;
     private final ApplyTimer timer =
-            new ApplyTimer(new SlowCommands(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos);
+            new ApplyTimer(new SlowCommands(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos, this::nowMillis);
+
+    private long nowMillis() {
+        return START_MILLIS + nowNanos / 1_000_000;
+    }
 
     private void apply(KvCommand.Action action, long millis) {
+        apply(new KvCommand(action, Optional.empty(), nowMillis()), millis);
+    }
+
+    private void apply(KvCommand command, long millis) {
         nowNanos += millis * 1_000_000;
         position++;
-        timer.onApplied(position, action, new KvOutcome.Replied(position, Bytes.utf8("reply")));
+        timer.onApplied(position, command, new KvOutcome.Replied(position, Bytes.utf8("reply")));
     }
 
     private static KvCommand.Run call(String program) {
@@ -51,6 +61,15 @@ class ApplyTimerTest {
                         + " "
                         + entry.applyNanos() / 1_000_000)
                 .toList();
+    }
+
+    @Test
+    void aCommandFromBeforeTheStartIsNoCulprit() {
+        timer.onBegin();
+        apply(new KvCommand(call("replayed"), Optional.empty(), START_MILLIS - 1), 5_000);
+        apply(new KvCommand(call("waiting"), Optional.empty(), START_MILLIS), 300);
+
+        assertThat(entries(own)).singleElement().asString().contains("waiting", " 300");
     }
 
     @Test
