@@ -194,7 +194,10 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     private static String remark(ReplicaStatus replica) {
         Stream<String> move =
                 replica.getCourse() == ReplicaStatus.Course.STAYING ? Stream.empty() : Stream.of(course(replica));
-        return Stream.concat(move, problem(replica).stream()).collect(Collectors.joining(", "));
+        Optional<String> problem = problem(replica)
+                .or(() -> Optional.of("has a concern")
+                        .filter(_ -> replica.getState().getNeedsPerson()));
+        return Stream.concat(move, problem.stream()).collect(Collectors.joining(", "));
     }
 
     private static String remarks(NamespaceStatus status) {

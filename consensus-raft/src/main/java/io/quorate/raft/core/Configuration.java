@@ -225,6 +225,13 @@ final class Configuration {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
+    /** The members as an event reports them. */
+    String text() {
+        return (isJoint() ? "changing to voters " : "voters ")
+                + membership.voters()
+                + (membership.learners().isEmpty() ? "" : ", learners " + membership.learners());
+    }
+
     @Override
     public String toString() {
         return index + ": " + membership.members() + (isJoint() ? ", joint" : "");

@@ -352,7 +352,10 @@ final class RaftNode {
 
     private void reportMembers(Effects<RaftMessage> effects) {
         effects.membership(configuration().reachable(initialMembers));
-        effects.event(EngineEvent.Kind.MEMBERSHIP_CHANGED, configuration().index(), "members " + configuration());
+        effects.event(
+                EngineEvent.Kind.MEMBERSHIP_CHANGED,
+                configuration().index(),
+                configuration().text());
     }
 
     /** Advances the commit index to {@code index}. Ignores a lower index. */

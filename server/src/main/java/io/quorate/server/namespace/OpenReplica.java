@@ -46,6 +46,7 @@ record OpenReplica(
                 .setLeading(status.leading())
                 .setVotes(status.failure().isEmpty()
                         && status.membership().voters().contains(status.node()))
+                .setNeedsPerson(replica.needsPerson())
                 .setAsleep(hosted.isAsleep())
                 .setQuorum(replica.engine().quorum())
                 .putAllPrograms(programs())

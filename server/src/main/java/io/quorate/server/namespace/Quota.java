@@ -6,6 +6,7 @@ import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.disk.DiskFullGuard;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.QuotaUse;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
@@ -26,7 +27,6 @@ final class Quota implements NodeService, StatusPart {
     private static final long NEAR_PERIOD_MILLIS = 10;
 
     private static final long FULL_PERIOD_MILLIS = 100;
-    private static final double NEARLY_FULL = 0.9;
 
     /** What the data may grow above the quota before it counts as overrun. */
     static final long OVERRUN_BYTES = 16 << 20;
@@ -44,8 +44,12 @@ final class Quota implements NodeService, StatusPart {
             this(bytes, quota, written, 0, Long.MAX_VALUE);
         }
 
+        QuotaUse use() {
+            return new QuotaUse(bytes, quota);
+        }
+
         boolean isFull() {
-            return quota > 0 && bytes > quota;
+            return use().isFull();
         }
     }
 
@@ -122,7 +126,8 @@ final class Quota implements NodeService, StatusPart {
 
     /** The beginning of the error for a refused write. */
     String subject() {
-        return "namespace '" + name + "' has no room in its quota of " + size(usage.quota());
+        return "namespace '" + name + "' has no room in its quota of "
+                + usage.use().quotaText();
     }
 
     private void onCatalog() {
@@ -187,20 +192,15 @@ final class Quota implements NodeService, StatusPart {
         }
     }
 
-    private static String size(long bytes) {
-        return bytes % (1 << 20) == 0 ? (bytes >> 20) + " MiB" : bytes + " bytes";
-    }
-
     @Override
     public void addTo(StatusReply.Builder status) {
         Usage now = usage;
         status.setNamespaceBytes(now.bytes()).setQuotaBytes(now.quota());
-        if (now.quota() > 0 && now.bytes() >= NEARLY_FULL * now.quota()) {
+        if (now.use().isNearlyFull()) {
             StatusPart.concern(
                     status,
                     ConcernKind.QUOTA,
-                    "namespace %s has %s its quota of %s"
-                            .formatted(name, now.isFull() ? "used up" : "nearly used up", size(now.quota())),
+                    now.use().problem(name),
                     "delete some of its keys, or raise its quota",
                     "");
         }

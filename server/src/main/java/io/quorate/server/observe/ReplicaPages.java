@@ -72,18 +72,26 @@ public final class ReplicaPages implements NodeService {
         return metrics;
     }
 
-    /** The pages of this replica alone. */
-    public synchronized Pages own() {
+    /**
+     * The pages of this replica alone.
+     *
+     * @param ofNode the gate of {@code default}
+     */
+    public synchronized Pages own(Gate ofNode) {
         if (pages == null) {
-            pages = withMetrics(request -> "");
+            pages = create(request -> "", ofNode);
         }
         return pages;
     }
 
     /** New pages, whose metrics are followed by further ones. */
     public Pages withMetrics(Function<Request, String> further) {
+        return create(further, gate);
+    }
+
+    private Pages create(Function<Request, String> further, Gate ofNode) {
         Metrics own = metrics();
-        Pages created = new Pages(view, gate.guard());
+        Pages created = new Pages(view, gate.guard(), ofNode.guard());
         created.add(
                 "/metrics",
                 Role.MONITOR,

@@ -13,6 +13,7 @@ import io.quorate.server.placement.RunningQuorum;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.status.ConcernKind;
+import io.quorate.server.status.QuotaUse;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Inject;
@@ -124,8 +125,11 @@ final class NamespaceConcerns implements StatusPart {
         Set<Long> single =
                 Sets.difference(ids(all, each -> !each.getWhyOneCopy().isEmpty()), stopped);
         Set<Long> missing = ids(all, this::lacksOwnReplica);
-        Set<Long> troubled =
+        Set<Long> lasting =
                 Sets.difference(lasting(ids(all, this::isTroubled), troubledSinceNanos, TROUBLE_NANOS), missing);
+        Set<Long> nearQuota =
+                Sets.intersection(lasting, ids(all, each -> quotaUse(each).isNearlyFull()));
+        Set<Long> troubled = Sets.difference(lasting, nearQuota);
         List<String> found = new ArrayList<>();
         if (!stopped.isEmpty()) {
             found.add(count(stopped) + " cannot serve");
@@ -138,10 +142,17 @@ final class NamespaceConcerns implements StatusPart {
         if (!missing.isEmpty()) {
             found.add("node " + self + " does not run its replica of " + count(missing));
         }
+        if (!nearQuota.isEmpty()) {
+            found.add("the quota of " + count(nearQuota) + " is used up, or nearly");
+        }
         if (!troubled.isEmpty()) {
             found.add("node " + self + " has a problem in " + count(troubled));
         }
         return found;
+    }
+
+    static QuotaUse quotaUse(NamespaceStatus namespace) {
+        return new QuotaUse(namespace.getBytes(), namespace.getEntry().getQuotaBytes());
     }
 
     private static String count(Set<Long> ids) {

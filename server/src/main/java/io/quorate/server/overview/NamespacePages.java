@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.page.Reply;
 import io.quorate.admin.page.Request;
 import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.access.Rights;
@@ -15,7 +16,9 @@ import io.quorate.server.placement.NamespaceLoad;
 import io.quorate.server.placement.Overviews;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
+import io.quorate.server.status.QuotaUse;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -76,7 +79,30 @@ final class NamespacePages {
                 .put("leader", namespace.getLeader() == 0 ? null : namespace.getLeader())
                 .put("recentRequests", NamespaceLoad.recentRequests(namespace).orElse(null))
                 .put("bytes", namespace.getBytes())
-                .put("quotaBytes", namespace.getEntry().getQuotaBytes());
+                .put("quotaBytes", namespace.getEntry().getQuotaBytes())
+                .put("problems", problems(namespace));
+    }
+
+    /** What its state does not say, in clauses that name the namespace. */
+    static List<String> problems(NamespaceStatus namespace) {
+        String name = namespace.getEntry().getName();
+        QuotaUse quota = NamespaceConcerns.quotaUse(namespace);
+        List<String> problems = new ArrayList<>();
+        if (quota.isNearlyFull()) {
+            problems.add(quota.problem(name));
+        }
+        if (!namespace.getWhyOneCopy().isEmpty()) {
+            problems.add("namespace " + name + " has only one copy: " + namespace.getWhyOneCopy());
+        }
+        for (ReplicaStatus replica : namespace.getReplicasList()) {
+            String where = "namespace " + name + " at node " + replica.getNode();
+            if (!replica.getState().getProblem().isEmpty()) {
+                problems.add(where + ": " + replica.getState().getProblem());
+            } else if (replica.getState().getNeedsPerson() && !quota.isNearlyFull()) {
+                problems.add(where + " has a concern, which its page shows");
+            }
+        }
+        return problems;
     }
 
     String metrics(Request request) {
@@ -103,7 +129,7 @@ final class NamespacePages {
     private Reply answer(String name, Request request) {
         Optional<KvReplica> replica = open.get(name);
         if (replica.isPresent() && rightsAt(replica.get().gate(), request).isKnown()) {
-            return replica.get().pages().own().answer(request);
+            return replica.get().pages().own(gate).answer(request);
         }
         if (!isOperator(request)) {
             return Reply.text(
@@ -113,6 +139,7 @@ final class NamespacePages {
         }
         return visibleTo(request).stream()
                 .filter(each -> each.getEntry().getName().equals(name))
+                .filter(each -> !each.getEntry().getEnding())
                 .findFirst()
                 .map(namespace -> redirect(namespace, request))
                 .orElseGet(() -> Reply.text(404, "there is no namespace " + name));

@@ -3,6 +3,7 @@
  *
  * <p>Begin at {@link StatusAssembler}, which asks each {@link StatusPart} for its fields. With
  * {@link StatusPart#concern}, a part reports a problem that needs a person, of some {@link ConcernKind}.
+ * {@link QuotaUse} says when the quota of a namespace is such a problem.
  *
  * <ul>
  *   <li>Parts: {@link EngineReport}, {@link Footprint}, {@link OpenPorts}.

@@ -20,6 +20,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +42,7 @@ class ApplicationPageTest {
         List<String> addresses =
                 UnusedPorts.find(6).stream().map(port -> "localhost:" + port).toList();
         List<Member> members = Member.voters(addresses.get(0), addresses.get(1));
+        List<Replica> replicas = new ArrayList<>();
         try (OpenParts parts = new OpenParts();
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")))) {
             for (int id = 1; id <= 2; id++) {
@@ -50,6 +52,7 @@ class ApplicationPageTest {
                         .admin(addresses.get(3 + id), Map.of("http_listen", addresses.get(1 + id)))
                         .start());
                 Replica replica = node.add(7, members, new Echo(id));
+                replicas.add(replica);
                 Group.of(replica).addConcerns(() -> List.of(new Concern("own", "a <b>bold</b> problem", "look", "")));
             }
             try (Tab page = browser.open("http://" + addresses.get(2) + "/groups/7")) {
@@ -63,7 +66,15 @@ class ApplicationPageTest {
                 assertThat(page.value(TEXT).replace("arrow keys", ""))
                         .contains("a <b>bold</b> problem", "Positions committed per second")
                         .doesNotContain("keys", "store", "config", "Client protocols", "unknown", "Backups");
+                assertThat(page.value("document.querySelector('#name a').pathname"))
+                        .isEqualTo("/");
+                page.show(390, 900, false);
+                assertThat(page.value("document.documentElement.scrollWidth")).isEqualTo("390");
+                page.picture(Path.of("target/pages/application-390.png"));
                 assertThat(page.problems()).isEmpty();
+
+                replicas.getFirst().close();
+                page.await("document.getElementById('state').textContent === 'Node 1 has closed this group'");
             }
         }
     }

@@ -25,6 +25,8 @@ class ClusterPageTest {
     private static final String STATE = "document.getElementById('state').textContent";
     private static final String REASONS = "document.getElementById('reasons').textContent";
 
+    private static final String NAMESPACES = "document.getElementById('namespaces-table')";
+    private static final String EVENTS = "document.getElementById('events').innerText";
     private static final String TOP = "document.getElementById('top')";
 
     private static final String PLOT_VALUE = "document.querySelector('#plots svg').getAttribute('aria-valuetext')";
@@ -86,6 +88,7 @@ class ClusterPageTest {
                 page.await("document.querySelector('#advice a').textContent.startsWith('Page of')");
                 page.await(card(asked) + ".textContent.includes('last contactjust now')");
                 page.await("!/behindnothing|candidate/.test(document.getElementById('nodes').textContent)");
+                page.await("document.querySelector('.legend .band').nextSibling.data === 'no leader'");
                 fits(page, "1-of-3");
                 assertThat(page.problems()).isEmpty();
 
@@ -115,6 +118,63 @@ class ClusterPageTest {
             fits(page, "engine-changed");
             assertThat(page.problems()).isEmpty();
         }
+    }
+
+    @Test
+    void pagesOfNamespacesReportQuotaAndDeletion() throws Exception {
+        ExternalProgram.CHROMIUM.require();
+        try (TestNodes nodes = TestNodes.ledByFirst(folder, 3, "http.listen=localhost:0", "consensus.engine=raft");
+                Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
+                Tab page = browser.open("http://" + nodes.node(2).httpAddress().orElseThrow());
+                KvClient shop = KvClient.create(
+                        TestNodes.patient(List.of(nodes.address(1))).inNamespace("shop"))) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            namespaces.create("shop", "raft", 1, 2, 3);
+            shop.put("default", Bytes.utf8("k"), Bytes.wrap(new byte[2_000])).join();
+            namespaces.edit(1, "shop", entry -> entry.setQuotaBytes(1_000));
+
+            page.await(NAMESPACES + ".textContent.includes('Namespace shop has used up its quota of 1000 bytes')");
+            assertThat(page.value(NAMESPACES + ".textContent"))
+                    .contains("needs attention")
+                    .doesNotContain("ready");
+            fits(page, "namespaces");
+            page.show(390, 900, false);
+            assertThat(page.value(NAMESPACES + ".querySelector('a').getClientRects().length"))
+                    .isEqualTo("1");
+
+            nodes.stop(3);
+            nodes.start(3);
+            page.await("/Node 3: started/.test(" + EVENTS + ") && " + REASONS + ".startsWith('3 of 3 nodes')");
+            page.await(card(3) + ".textContent.includes('follower')");
+            assertEachLeaderIsNamedOnce(page);
+
+            page.value(NAMESPACES + ".querySelector('a').click()");
+            page.await(
+                    "document.title.includes('namespace shop') && " + card(2) + ".textContent.includes(' of 1.0 kB')");
+            assertThat(page.value(card(2) + ".textContent")).doesNotContain("on diskunknown");
+            assertThat(page.value("document.querySelector('#name a').pathname")).isEqualTo("/");
+            page.await(EVENTS + ".includes('Voters [1, 2, 3]')");
+            assertThat(page.value(EVENTS + ".match(/.*oters .*/g).join(';')").split(";", -1))
+                    .doesNotHaveDuplicates();
+            fits(page, "namespace");
+            assertEachLeaderIsNamedOnce(page);
+
+            page.value("Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
+            page.await("document.title.startsWith('… Paused')");
+            page.value("delete document.hidden");
+            page.await("!document.title.includes('Paused')");
+            assertThat(page.problems()).isEmpty();
+
+            namespaces.edit(1, "shop", entry -> entry.setEnding(true));
+            page.await(STATE + " === 'This namespace was deleted'");
+            fits(page, "namespace-deleted");
+        }
+    }
+
+    private static void assertEachLeaderIsNamedOnce(Tab page) throws InterruptedException {
+        page.await(EVENTS + ".includes(' leads term ')");
+        assertThat(page.value(EVENTS + ".match(/Node \\d leads term \\d+/g)").split(",", -1))
+                .doesNotHaveDuplicates();
     }
 
     private static void write(TestNodes nodes) {

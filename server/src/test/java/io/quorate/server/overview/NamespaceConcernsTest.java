@@ -89,6 +89,14 @@ class NamespaceConcernsTest {
         assertThat(after(1)).isEmpty();
     }
 
+    @Test
+    void aFullQuotaIsCalledSoWithoutTheNameOfItsNamespace() {
+        shop.setBytes(101).getEntryBuilder().setQuotaBytes(100);
+        hasConcerns = true;
+        after(0);
+        assertThat(after(30)).isEqualTo("the quota of a namespace is used up, or nearly");
+    }
+
     private String after(long passed) {
         seconds += passed;
         StatusReply.Builder status = StatusReply.newBuilder();

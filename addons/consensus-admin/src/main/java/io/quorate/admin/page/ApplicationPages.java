@@ -29,6 +29,7 @@ public final class ApplicationPages implements AutoCloseable {
     private static final String INDEX = """
             <!doctype html>
             <html lang="en">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark">
             <title>Quorate</title>
             <h1>The open groups of this node</h1>

@@ -32,6 +32,7 @@ public final class Pages {
     private final ClusterPages cluster;
     private final ShownNode view;
     private final Guard guard;
+    private final Guard ofNode;
     private final Map<String, Page> byPath = new TreeMap<>();
 
     /**
@@ -44,7 +45,17 @@ public final class Pages {
 
     /** Creates the pages that every member has. */
     public Pages(ShownNode view, Guard guard) {
+        this(view, guard, guard);
+    }
+
+    /**
+     * Creates the pages of a member whose admins need not be those of its node, such as a namespace.
+     *
+     * @param ofNode its admins may see paths on the node's machine
+     */
+    public Pages(ShownNode view, Guard guard, Guard ofNode) {
         this.guard = guard;
+        this.ofNode = ofNode;
         this.cluster = new ClusterPages(view);
         this.view = view;
         Probes probes = new Probes(view, guard);
@@ -107,7 +118,7 @@ public final class Pages {
     /** The JSON of the cluster page. It includes paths on the node's machine only for a viewer with the admin role. */
     private Reply cluster(Request request) {
         boolean isOperator =
-                guard.refusal(request.caller(), Role.ADMIN, request.path()).isEmpty();
+                ofNode.refusal(request.caller(), Role.ADMIN, request.path()).isEmpty();
         return Reply.json(cluster.now(isOperator));
     }
 

@@ -1,11 +1,14 @@
 // The verdict on the cluster, the advice, a card for each node, and the backups.
 
 import { byId, element, show, showAttribute } from "./dom.js";
-import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, transport, withTimes } from "./words.js";
+import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, transport, used, withTimes } from "./words.js";
 
-const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", waiting: "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
-const SIGNS = { good: "✓", warn: "!", bad: "✕" };
-const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f" };
+const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", waiting: "bad", "no leader": "warn", "no quorum": "bad" };
+const SIGNS = { good: "✓", warn: "!", bad: "✕", none: "…" };
+const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f", none: "#6b7078" };
+
+/** How many problems of namespaces the verdict repeats from their table. */
+const NAMED_MAX = 3;
 
 const STEPS = { asking: ", about to change", sealed: ", sealed", fetching: ", fetching the state", completing: ", taking its first snapshot" };
 
@@ -14,11 +17,24 @@ function nameOf(cluster) {
   return [cluster.name, group !== undefined && `group ${group}`, namespace && `namespace ${namespace}`].filter(Boolean).join(", ");
 }
 
-export function showVerdict(cluster) {
+/** The name, and for one of several groups a link to the page that lists them. */
+function nameLine(cluster, more = "") {
+  if (!cluster) {
+    return [element("strong", {}, "Quorate")];
+  }
+  const { group, namespace } = asked(cluster);
+  const above = namespace ? "The whole cluster" : group === undefined ? null : "All groups of this node";
+  return [element("strong", {}, nameOf(cluster)), more, above && [" · ", element("a", { href: "../../" }, above)]];
+}
+
+/** `namespaces` is empty unless the viewer is an operator, since the verdict itself names none. */
+export function showVerdict(cluster, namespaces) {
   const { state, reasons } = cluster.verdict;
   const { engine, generation } = newest(cluster);
   const served = engine ? ` on ${engine}, generation ${generation},` : "";
-  showHead(state, capital(state), [element("strong", {}, nameOf(cluster)), `${served} seen from node ${cluster.asked}`], reasons.map(withTimes));
+  const isOfNamespaces = cluster.nodes.some(node => node.concerns?.some(concern => concern.kind === "namespaces"));
+  const named = isOfNamespaces ? namespaces.flatMap(each => each.problems).slice(0, NAMED_MAX) : [];
+  showHead(TONES[state], capital(state), nameLine(cluster, `${served} seen from node ${cluster.asked}`), [...reasons.map(withTimes), ...named]);
   document.title = `${SIGNS[TONES[state]]} ${capital(state)}: ${nameOf(cluster)}`;
   byId("main").removeAttribute("data-old");
   showCommands("advice-list", cluster.advice, cluster);
@@ -26,16 +42,39 @@ export function showVerdict(cluster) {
   showCommands("commands-list", cluster.commands, cluster);
 }
 
-/** Shown when the node that serves this page does not respond; the cluster may still be healthy. */
-export function showSilence(cluster, since, why, seenAt) {
-  const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && !node.error && pageOf(node, cluster) !== null) : [];
+/** Shown while the tab is hidden, and asks nothing. */
+export function showPause(cluster, seenAt) {
+  showOld("none", "Paused while hidden", cluster, [], seenAt);
+}
+
+/** Shown when the node that serves this page gives no verdict; the cluster may still be healthy. */
+export function showFailure(cluster, since, failure, seenAt) {
   const self = cluster ? `Node ${cluster.asked}` : "This node";
-  showHead("silent", `${self} does not answer`, [element("strong", {}, cluster ? nameOf(cluster) : "Quorate")], [
-    `since ${time(since, true)}: ${why}`,
-    others.length === 0 ? "asking again each second" : ["see the cluster from ", links(others, cluster)],
-    ...seenAt === null ? [] : [`all below is as of ${time(seenAt, true)}`]]);
+  const { group, namespace } = cluster ? asked(cluster) : {};
+  const why = `since ${time(since, true)}: ${failure.message}`;
+  const others = cluster ? cluster.nodes.filter(node => node.node !== cluster.asked && !node.error && pageOf(node, cluster) !== null) : [];
+  const elsewhere = others.length === 0 ? "asking again each second" : ["see the cluster from ", links(others, cluster)];
+  const showAs = (tone, title, ...reasons) => showOld(tone, title, cluster, reasons, seenAt);
+  if (failure.status === null) {
+    showAs("bad", `${self} does not answer`, why, elsewhere);
+  } else if (failure.status === 404 && namespace) {
+    showAs("none", "This namespace was deleted");
+  } else if (failure.status === 404 && group !== undefined) {
+    showAs("warn", `${self} has closed this group`, elsewhere);
+  } else if (failure.status === 0) {
+    showAs("none", `${self} has no replica any more`, element("a", { href: "./" }, "go to a node that has one"));
+  } else if ([401, 403].includes(failure.status)) {
+    // A node does not tell a stranger which namespaces exist.
+    showAs("warn", `${self} refuses this login`, why, ...namespace ? ["or this namespace was deleted, or has left this node"] : []);
+  } else {
+    showAs("bad", failure.status === undefined ? "This page has failed" : `${self} gives no verdict`, why, elsewhere);
+  }
+}
+
+function showOld(tone, title, cluster, reasons, seenAt) {
+  showHead(tone, title, nameLine(cluster), [...reasons, ...seenAt === null ? [] : [`all below is as of ${time(seenAt, true)}`]]);
   byId("main").setAttribute("data-old", "");
-  document.title = `✕ ${self} does not answer`;
+  document.title = `${SIGNS[tone]} ${title}${cluster ? `: ${nameOf(cluster)}` : ""}`;
 }
 
 function links(others, cluster) {
@@ -43,8 +82,7 @@ function links(others, cluster) {
     [index === 0 ? "" : ", ", element("a", { href: pageOf(node, cluster) }, `node ${node.node}`)]);
 }
 
-function showHead(state, title, name, reasons) {
-  const tone = TONES[state];
+function showHead(tone, title, name, reasons) {
   showAttribute(byId("verdict"), "data-tone", tone);
   show(byId("name"), name);
   show(byId("state"), title);
@@ -61,7 +99,7 @@ function icon(tone) {
 function showCommands(list, lines, cluster) {
   show(byId(list), lines.map(line => {
     const link = pageLink(cluster.nodes.find(node => node.node === line.pageOf) || {}, cluster);
-    return element("li", {}, withTimes(line.text), link && [" ", link], line.command === "" ? null : copyable(line.command));
+    return element("li", {}, line.text, link && [" ", link], line.command === "" ? null : copyable(line.command));
   }));
 }
 
@@ -139,7 +177,6 @@ const behind = member => member.lag === 0 ? "nothing" : count(member.lag, "posit
 const keys = node => node.keys === null ? null : Object.values(node.protocolKeys).reduce((sum, more) => sum + more, node.keys);
 
 function present(member, node, leader) {
-  const free = node.diskSize > 0 ? `, ${bytes(node.diskFree)} free` : "";
   const inCluster = [
     // Without a leader, the commit position of the cluster is unknown.
     leader === member.node || leader === 0 ? ["term", term(node.epoch, node)] : ["behind", behind(member)],
@@ -151,10 +188,20 @@ function present(member, node, leader) {
   return [
     ...node.mode === "standalone" ? [] : inCluster,
     ...isApplication(node) ? [] : [["keys", number(keys(node))]],
-    // The files of a node with many groups belong to all of them.
-    node.group === undefined ? ["on disk", node.dataBytes === 0 ? "nothing" : bytes(node.dataBytes) + free] : ["free on disk", bytes(node.diskFree)],
+    ...space(node),
     ["memory", bytes(node.memoryBytes)],
     [isApplication(node) ? "library" : "version", node.version || "unknown"]];
+}
+
+/** Namespaces, and the groups of a node with many, share their files. */
+function space(node) {
+  const free = node.diskSize > 0 ? bytes(node.diskFree) : null;
+  if (node.group === undefined && node.namespace === undefined) {
+    return [["on disk", node.dataBytes === 0 ? "nothing" : bytes(node.dataBytes) + (free ? `, ${free} free` : "")]];
+  }
+  return [
+    ...node.namespace === undefined ? [] : [["size", used(node.namespaceBytes, node.quotaBytes)]],
+    ...free ? [["free on disk", free]] : []];
 }
 
 /** The version of a member's state machine as `observer` knows it, if it declares one. */

@@ -11,6 +11,9 @@ const INNER = new Set(["role_changed", "epoch_changed", "voted", "protocol", "sn
 /** Limits the events kept, since a page may stay open for months. */
 const KEPT_MAX = 2000;
 
+/** Nodes that report the same within this time share a line, even if other events lie between. */
+const NEAR_MILLIS = 2000;
+
 let events = new Map();
 let serving = null;
 
@@ -31,7 +34,7 @@ export function showEvents() {
   const inner = byId("inner").checked;
   const visible = [...events.values()].filter(event => inner || !INNER.has(event.event));
   visible.sort((one, other) => other.atMillis - one.atMillis);
-  const lines = folded(visible).slice(0, EVENTS_MAX);
+  const lines = folded(withoutEchoes(visible)).slice(0, EVENTS_MAX);
   show(byId("events"), lines.length === 0 ? element("li", {}, "None since these nodes started.") : lines.map(line));
 }
 
@@ -46,12 +49,29 @@ function text(event) {
 /** Whether the event has the same text for all nodes. */
 const isShared = event => event.event === "leader_changed" && event.leader !== 0 || event.event === "membership_changed";
 
+/**
+ * Keeps only the first report of each shared event. A node that restarts, joins or reconnects reports the leader and
+ * the members as it learns them, although nothing has changed.
+ */
+function withoutEchoes(visible) {
+  const identity = event => `${event.event} ${event.event === "leader_changed" ? event.epoch : event.position} ${text(event)}`;
+  const first = new Map(visible.filter(isShared).map(event => [identity(event), event]));
+  return visible.filter(event => !isShared(event) || first.get(identity(event)) === event);
+}
+
+/** The line to which an event belongs: the last one if it has that text, or a near one of other nodes. */
+function lineOf(event, lines) {
+  const key = text(event);
+  return lines.at(-1)?.key === key ? lines.at(-1)
+    : lines.findLast(line => line.key === key && !line.shared && !line.nodes.has(event.node) && line.first - event.atMillis < NEAR_MILLIS);
+}
+
 function folded(visible) {
   const lines = [];
   for (const event of visible) {
-    const last = lines[lines.length - 1];
+    const last = lineOf(event, lines);
     const key = text(event);
-    if (last && last.key === key) {
+    if (last) {
       last.count++;
       last.first = event.atMillis;
       last.nodes.add(event.node);
@@ -64,7 +84,7 @@ function folded(visible) {
 
 function line({ key, count, first, at, nodes: from, shared }) {
   const who = shared ? "" : `${nodes([...from].sort((one, other) => one - other))}: `;
-  const again = shared || count === from.size ? "" : ` (${count} times since ${time(first, true)})`;
+  const again = shared || (count === from.size && at - first < NEAR_MILLIS) ? "" : ` (${count} times since ${time(first, true)})`;
   return element("li", {},
     element("time", { datetime: new Date(at).toISOString() }, time(shared ? first : at, true)),
     element("span", {}, capital(who + key) + again));

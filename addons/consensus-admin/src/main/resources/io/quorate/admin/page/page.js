@@ -4,7 +4,7 @@ import { addEvents, showEvents } from "./events.js";
 import { byId } from "./dom.js";
 import { History } from "./history.js";
 import { Plot } from "./plot.js";
-import { showBackups, showNodes, showSilence, showVerdict } from "./cluster.js";
+import { showBackups, showFailure, showNodes, showPause, showVerdict } from "./cluster.js";
 import { showNamespaces } from "./namespaces.js";
 import { showOwn } from "./own.js";
 import { showTop, showTopFailure } from "./top.js";
@@ -19,7 +19,8 @@ const history = new History();
 let after = 0;
 let last = null;
 let seenAt = null;
-let silentSince = null;
+let failingSince = null;
+let namespaces = [];
 
 let plots = null;
 let topDueAt = 0;
@@ -49,14 +50,26 @@ function pointAt(time) {
   plots.forEach(({ plot }) => plot.point(time));
 }
 
-async function ask(path) {
-  const reply = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(ANSWER_MILLIS) }).catch(failure => {
-    throw new Error(failure.name === "TimeoutError" ? `no answer within ${ANSWER_MILLIS / 1000} s` : "there is no connection to it");
-  });
-  if (!reply.ok) {
-    throw new Error(`${path}: ${reply.status} ${(await reply.text()).slice(0, 200)}`);
+/** A request that has failed. Its `status` is that of HTTP, 0 for a redirect, and null if there was no answer. */
+class RequestFailure extends Error {
+  constructor(message, status) {
+    super(message);
+    this.status = status;
   }
-  return reply.json();
+}
+
+async function ask(path) {
+  // The browser would refuse to follow to another node, and report that like a lost connection.
+  const options = { cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(ANSWER_MILLIS) };
+  const unanswered = failure => {
+    throw new RequestFailure(failure.name === "TimeoutError" ? `no answer within ${ANSWER_MILLIS / 1000} s` : "there is no connection to it", null);
+  };
+  const reply = await fetch(path, options).catch(unanswered);
+  const text = await reply.text().catch(unanswered);
+  if (!reply.ok) {
+    throw new RequestFailure(text.trim().slice(0, 200), reply.status);
+  }
+  return JSON.parse(text);
 }
 
 function showPlots() {
@@ -78,7 +91,7 @@ async function look() {
   after = past.last < after ? 0 : past.last;
   past.nodes.forEach(columns => history.add(columns));
   addEvents(past.events, cluster);
-  showVerdict(cluster);
+  showVerdict(cluster, namespaces);
   showNodes(cluster);
   showBackups(cluster.backups);
   showPlots();
@@ -94,10 +107,18 @@ async function lookAtTop() {
   topDueAt = Infinity;
   if (asked(last).namespace === undefined) {
     // A failure leaves the card as it is; the head of the page reports a silent node.
-    await ask("namespaces").then(showNamespaces, () => {});
+    namespaces = await ask("namespaces").then(list => list.namespaces, () => namespaces);
+    showNamespaces(namespaces);
   }
   await ask("top").then(showTop).catch(failure => showTopFailure(failure.message));
   topDueAt = Date.now() + TOP_PERIOD_MILLIS;
+}
+
+/** A browser may stop the timers of a hidden tab, so its title could not stay true. */
+function pauseIfHidden() {
+  if (document.hidden) {
+    showPause(last, seenAt);
+  }
 }
 
 async function run() {
@@ -105,13 +126,14 @@ async function run() {
     if (!document.hidden) {
       try {
         await look();
-        silentSince = null;
+        failingSince = null;
       } catch (failure) {
-        silentSince ??= Date.now();
-        showSilence(last, silentSince, failure.message, seenAt);
+        failingSince ??= Date.now();
+        showFailure(last, failingSince, failure, seenAt);
       }
       document.body.dataset.looked = String(Date.now());
     }
+    pauseIfHidden();
     await new Promise(resolve => setTimeout(resolve, PERIOD_MILLIS));
   }
 }
@@ -143,5 +165,6 @@ async function copy(code) {
 }
 
 byId("inner").addEventListener("change", showEvents);
+document.addEventListener("visibilitychange", pauseIfHidden);
 addEventListener("resize", () => last && showPlots());
 run();

@@ -137,7 +137,8 @@ export class Plot {
     const values = lines.map(line => [line.name, line.values[index] === null ? "–" : short(line.values[index])]);
     const when = this.#pointed === null ? "now" : time(times[index], true);
     this.#legend.replaceChildren(element("span", {}, when), ...values.map(([name, value], line) =>
-      element("span", {}, element("i", { class: colourOf(lines[line], line) }), `${name}: `, element("b", {}, value))));
+      element("span", {}, element("i", { class: colourOf(lines[line], line) }), `${name}: `, element("b", {}, value))),
+      ...this.#svg.querySelector(".none") ? [element("span", {}, element("i", { class: "band" }), "no leader")] : []);
     showAttribute(this.#svg, "aria-label", this.#title);
     showAttribute(this.#svg, "aria-valuemax", String(times.length - 1));
     showAttribute(this.#svg, "aria-valuenow", String(index));

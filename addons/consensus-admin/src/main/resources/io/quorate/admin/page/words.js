@@ -30,6 +30,9 @@ export function bytes(value) {
   return `${part.toFixed(power > 0 && part < 9.95 ? 1 : 0)} ${units[power]}`;
 }
 
+/** A size, with its quota unless that is 0. */
+export const used = (size, quota) => quota === 0 ? bytes(size) : `${bytes(size)} of ${bytes(quota)}`;
+
 export function duration(millis) {
   if (!known(millis)) {
     return UNKNOWN;
