@@ -77,14 +77,11 @@ final class ClusterAddCommand extends MemberChangeCommand {
         if (!KnownNamespaces.of(endpoints()).isEmpty()) {
             err().println(TypedName.in("to give node "
                     + id
-                    + " its share of the namespaces: quorate cluster rebalance"
-                    + endpoints().again()));
+                    + " its share of the namespaces: "
+                    + endpoints().offer("quorate cluster rebalance")));
         }
         if (!voter) {
-            return new Result(
-                    "is a learner; next: quorate cluster promote " + id
-                            + endpoints().again(),
-                    members);
+            return new Result("is a learner; next: " + endpoints().offer("quorate cluster promote " + id), members);
         }
         try {
             catchUp.await(admin, id, this);
@@ -134,6 +131,6 @@ final class ClusterAddCommand extends MemberChangeCommand {
                         id,
                         address,
                         clientAddress,
-                        TypedName.in("quorate up" + endpoints().again()));
+                        TypedName.in(endpoints().offer("quorate up")));
     }
 }

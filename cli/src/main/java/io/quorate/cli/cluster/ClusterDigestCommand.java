@@ -95,8 +95,7 @@ final class ClusterDigestCommand extends ClusterCommand {
     private void printAdvice(NodeReplies nodes) {
         nodes.verdict().concerns().stream()
                 .filter(concern -> CONCERNS.contains(concern.kind()))
-                .map(concern -> concern.advice(endpoints().sameCluster()))
-                .map(endpoints()::inNamespace)
+                .map(concern -> concern.advice(endpoints()::offer))
                 .distinct()
                 .forEach(out()::println);
     }

@@ -46,6 +46,6 @@ final class ClusterDrainCommand extends ClusterCommand implements Endpoints.Whol
                         this,
                         endpoints(),
                         request.addAllDrain(ids).build(),
-                        "quorate cluster remove " + ids.get(0) + endpoints().again());
+                        endpoints().offer("quorate cluster remove " + ids.get(0)));
     }
 }

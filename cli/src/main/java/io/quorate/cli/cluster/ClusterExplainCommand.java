@@ -79,8 +79,7 @@ final class ClusterExplainCommand extends ClusterCommand {
                         .ownFolder()
                         .filter(folder -> new FolderMembers(folder).isManaged())
                         .isPresent();
-        String command =
-                isLocal ? TypedName.in("'quorate cluster recover" + endpoints().again() + "'") : salvage;
+        String command = isLocal ? TypedName.in("'" + endpoints().offer("quorate cluster recover") + "'") : salvage;
         lines.forEach(line -> out().println(
                         line.replace(salvage + " saves what the remaining", command + " saves what the remaining")));
     }

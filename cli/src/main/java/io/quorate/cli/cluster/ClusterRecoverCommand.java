@@ -123,7 +123,7 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
                                     result.info().cluster(),
                                     result.info().position(),
                                     result.file());
-                    printHint("next: quorate up" + endpoints().again());
+                    printHint("next: " + endpoints().offer("quorate up"));
                 });
     }
 
@@ -182,7 +182,7 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         throw new IllegalStateException("cluster "
                 + cluster
                 + " has a quorum, and needs no recovery; nothing was changed."
-                + " For a lost node, run: quorate cluster replace N"
-                + endpoints().again());
+                + " For a lost node, run: "
+                + endpoints().offer("quorate cluster replace N"));
     }
 }

@@ -32,11 +32,11 @@ final class ClusterRemoveCommand extends MemberChangeCommand {
                     err(),
                     TypedName.in("namespaces lack the replicas of node "
                             + node
-                            + " until you run: quorate cluster rebalance"
-                            + endpoints().again()));
+                            + " until you run: "
+                            + endpoints().offer("quorate cluster rebalance")));
         }
         String next = ManagedNodes.of(this, spec).isPresent()
-                ? "quorate up" + endpoints().again() + " stops it, and updates the config"
+                ? endpoints().offer("quorate up") + " stops it, and updates the config"
                 : "stop its process";
         return new Result(
                 wasMember ? "was removed; next: " + next : "is not a member; nothing was changed",

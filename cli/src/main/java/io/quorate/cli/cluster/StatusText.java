@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.Colour;
@@ -85,24 +86,21 @@ final class StatusText {
             }
         }
         if (clusters.size() == 1) {
-            Consumer<String> print = line -> out.println(TypedName.in(endpoints.inNamespace(line)));
+            Consumer<String> print = line -> out.println(TypedName.in(line));
+            CommandOptions options = endpoints.commandOptions();
             for (Concern other : new ConfigSummary(nodes.replies().values()).otherEngines()) {
-                print.accept(other.advice(endpoints.sameCluster()));
+                print.accept(other.advice(options::complete));
             }
-            remedies(nodes, endpoints.sameCluster()).forEach(print);
-            advice(nodes, endpoints.target()::canRestart, endpoints.target()::isWiped, endpoints.sameCluster())
+            remedies(nodes, options).forEach(print);
+            advice(nodes, endpoints.target()::canRestart, endpoints.target()::isWiped, options)
                     .ifPresent(print);
         }
     }
 
-    /**
-     * The advice for each of the cluster's concerns: lasting problems that need an operator.
-     *
-     * @param again the options that select the cluster, for the commands in the advice
-     */
-    static List<String> remedies(NodeReplies nodes, String again) {
+    /** The advice for each of the cluster's concerns: lasting problems that need an operator. */
+    static List<String> remedies(NodeReplies nodes, CommandOptions options) {
         return nodes.verdict().concerns().stream()
-                .map(concern -> concern.advice(again))
+                .map(concern -> concern.advice(options::complete))
                 .distinct()
                 .toList();
     }
@@ -113,9 +111,9 @@ final class StatusText {
      *
      * @param canRestart whether {@code quorate up} can restart a node
      * @param isWiped whether a node has lost its data, and so must be replaced
-     * @param again the options that select the cluster
      */
-    static Optional<String> advice(NodeReplies nodes, IntPredicate canRestart, IntPredicate isWiped, String again) {
+    static Optional<String> advice(
+            NodeReplies nodes, IntPredicate canRestart, IntPredicate isWiped, CommandOptions options) {
         ClusterVerdict verdict = nodes.verdict();
         boolean allUp =
                 verdict.nodes().stream().allMatch(node -> node.condition().isUp());
@@ -131,20 +129,23 @@ final class StatusText {
                 .map(NodeVerdict::node)
                 .toList();
         if (!down.isEmpty() && isApplication(nodes.replies().values())) {
-            return Optional.of(applicationAdvice(nodes, down.get(0), again));
+            return Optional.of(applicationAdvice(nodes, down.get(0), options));
         }
         Optional<Integer> wiped = down.stream().filter(isWiped::test).findFirst();
         // A replacement changes the members, which needs a quorum.
         if (wiped.isPresent() && verdict.state().serves()) {
-            return Optional.of("node %d has lost its data; replace it: quorate cluster replace %d%s"
-                    .formatted(wiped.get(), wiped.get(), again));
+            return Optional.of("node %d has lost its data; replace it: %s"
+                    .formatted(wiped.get(), options.complete("quorate cluster replace " + wiped.get())));
         }
         boolean upHelps = down.stream().anyMatch(canRestart::test);
-        return Optional.of((upHelps ? "start what is down: quorate up" : "see why: quorate cluster explain") + again);
+        return Optional.of(
+                upHelps
+                        ? "start what is down: " + options.complete("quorate up")
+                        : "see why: " + options.complete("quorate cluster explain"));
     }
 
     /** The command neither starts an application's replicas, nor sees their folders. */
-    private static String applicationAdvice(NodeReplies nodes, int down, String again) {
+    private static String applicationAdvice(NodeReplies nodes, int down, CommandOptions options) {
         boolean hasGroups = nodes.replies().values().stream().anyMatch(StatusReply::hasGroup);
         ClusterVerdict.State state = nodes.verdict().state();
         if (!state.serves() && state != ClusterVerdict.State.WAITING) {
@@ -156,7 +157,7 @@ final class StatusText {
         // Only the application has the state machines of a node with many groups.
         String remedy = hasGroups
                 ? ", call ReplicaNode.replace on a node with a new ID"
-                : ": quorate cluster replace " + down + again;
+                : ": " + options.complete("quorate cluster replace " + down);
         return "start node %s again; if it has lost its data%s".formatted(down, remedy);
     }
 

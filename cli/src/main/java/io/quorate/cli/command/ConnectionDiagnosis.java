@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.api.HostPort;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvTls;
@@ -95,17 +96,19 @@ final class ConnectionDiagnosis {
      * What the user can do about the first {@link Cause} found, in the order of that enum.
      *
      * @param startable whether {@code quorate up} can start the cluster
-     * @param again the options that select the same cluster, to append to a suggested command
      */
-    String advice(boolean startable, String again) {
+    String advice(boolean startable, CommandOptions options) {
         return switch (endpoints.keySet().iterator().next()) {
             case SPEAKS_TLS -> "name the cluster's folder with --dir, or its authority with --tls-trust";
             case SPEAKS_NO_TLS -> "leave out the TLS options, or use another port";
             case UNTRUSTED -> "does --tls-trust name its authority? --verbose shows details";
-            case REFUSED -> startable ? "start the cluster: quorate up" + again : "is it started, and the port right?";
+            case REFUSED ->
+                startable
+                        ? "start the cluster: " + options.complete("quorate up")
+                        : "is it started, and the port right?";
             case UNKNOWN_HOST, UNREACHABLE -> "is the address right?";
             case NO_LOOKUP -> "check the name server, or use IP addresses; --timeout gives it more time";
-            case SLOW -> "check it: quorate status" + again + "; --timeout gives it more time";
+            case SLOW -> "check it: " + options.complete("quorate status") + "; --timeout gives it more time";
         };
     }
 

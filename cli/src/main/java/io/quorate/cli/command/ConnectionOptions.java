@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.api.ReplicaNode;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.access.NamespacePrefix;
@@ -130,6 +131,23 @@ final class ConnectionOptions {
 
     boolean namesCluster() {
         return !endpoints.isEmpty() || directory != null;
+    }
+
+    /** The given options that reach the cluster, but for {@code --dir}, quoted and with a space before each. */
+    String repeated() {
+        return repeated("--endpoints", endpoints.isEmpty() ? null : String.join(",", endpoints))
+                + repeated("--group", group)
+                + repeated("--protocol", protocol.equals(KvClientConfig.DEFAULT_PROTOCOL) ? null : protocol)
+                + (tls ? " --tls" : "")
+                + repeated("--tls-trust", tlsTrust)
+                + repeated("--tls-certificate", tlsCertificate)
+                + repeated("--tls-key", tlsKey)
+                + repeated("--token-file", tokenFile)
+                + (plainToken ? " --plain-token" : "");
+    }
+
+    private static String repeated(String name, @Nullable Object value) {
+        return value == null ? "" : " " + name + " " + ShellWord.of(value);
     }
 
     boolean isTlsGiven() {

@@ -1,5 +1,6 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
@@ -10,6 +11,7 @@ import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -140,36 +142,24 @@ public final class Endpoints {
         return target;
     }
 
-    /** The options to append to a suggested command, so that it selects the same cluster and namespace. */
-    public String again() {
-        return sameCluster() + sameNamespace();
+    /** The options with which an offered command reaches the same cluster and namespace as this one. */
+    public CommandOptions commandOptions() {
+        return new CommandOptions(
+                CommandOptions.NAME,
+                options.directory == null ? "" : " --dir " + ShellWord.of(new ClusterFolder(options.directory).path()),
+                options.repeated(),
+                Objects.requireNonNullElse(options.namespace, ""));
     }
 
-    /** Adds the namespace to advice that ends with a command, if that command takes one. */
-    public String inNamespace(String advice) {
-        return advice.matches(
-                        ".*: quorate (kv|status|cluster (digest|explain|members|snapshot|status|switch-engine|transfer))\\b.*")
-                ? advice + sameNamespace()
-                : advice;
-    }
-
-    private String sameNamespace() {
-        return options.namespace == null ? "" : " --namespace " + options.namespace;
-    }
-
-    /** As {@link #again}, for a suggested command that is not for one namespace. */
-    public String sameCluster() {
-        if (options.directory != null) {
-            return " --dir " + ShellWord.of(new ClusterFolder(options.directory).path());
-        }
-        String group = options.group == null ? "" : " --group " + options.group;
-        return nameCluster() ? " --endpoints " + String.join(",", target().endpoints()) + group : group;
+    /** A command such as {@code quorate cluster promote 4}, completed with the {@link #commandOptions}. */
+    public String offer(String command) {
+        return commandOptions().complete(command);
     }
 
     /** Explains why no node has answered the last calls, and what to do. Probes their ports. */
     String diagnose() {
         ConnectionDiagnosis diagnosis = new ConnectionDiagnosis(lastConfig == null ? config() : lastConfig);
-        return diagnosis.reason() + "; " + diagnosis.advice(target().isStartable(), sameCluster());
+        return diagnosis.reason() + "; " + diagnosis.advice(target().isStartable(), commandOptions());
     }
 
     /** The timeout of the command. */

@@ -40,8 +40,8 @@ final class NamespaceListCommand extends NamespaceCommand {
 
     private void print(List<NamespaceText> all, Shares shares) {
         if (all.isEmpty()) {
-            printHint("there is only the namespace default; next: quorate namespace create NAME"
-                    + endpoints().again());
+            printHint(
+                    "there is only the namespace default; next: " + endpoints().offer("quorate namespace create NAME"));
             return;
         }
         Table table = NamespaceText.newTable();

@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
@@ -13,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class NodeRepliesTest {
+
+    private static final CommandOptions IN_FOLDER = new CommandOptions("quorate", " --dir d", "", "");
 
     @Test
     void eachClusterAndEachStandaloneNodeIsJudgedAlone() {
@@ -97,15 +100,15 @@ class NodeRepliesTest {
 
     @Test
     void aStartIsAdvisedOnlyWhereItHelps() {
-        assertThat(StatusText.advice(left(), node -> node == 1, node -> false, " --dir d"))
+        assertThat(StatusText.advice(left(), node -> node == 1, node -> false, IN_FOLDER))
                 .contains("start what is down: quorate up --dir d");
-        assertThat(StatusText.advice(left(), node -> false, node -> false, " --dir d"))
+        assertThat(StatusText.advice(left(), node -> false, node -> false, IN_FOLDER))
                 .contains("see why: quorate cluster explain --dir d");
     }
 
     @Test
     void aReplacementIsNotAdvisedWithoutAQuorum() {
-        assertThat(StatusText.advice(left(), node -> false, node -> true, " --dir d"))
+        assertThat(StatusText.advice(left(), node -> false, node -> true, IN_FOLDER))
                 .contains("see why: quorate cluster explain --dir d");
     }
 
@@ -117,8 +120,8 @@ class NodeRepliesTest {
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
         nodes.add("a:1", alone.build());
 
-        assertThat(StatusText.remedies(nodes, " --dir d")).containsExactly("look: date");
-        assertThat(StatusText.advice(nodes, node -> true, node -> false, " --dir d"))
+        assertThat(StatusText.remedies(nodes, IN_FOLDER)).containsExactly("look: date");
+        assertThat(StatusText.advice(nodes, node -> true, node -> false, IN_FOLDER))
                 .isEmpty();
     }
 

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.json.StatusJson;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.io.PrintWriter;
@@ -106,15 +107,17 @@ class StatusTextTest {
     void groupOfANodeHasNoDataOfItsOwnAndCannotReplaceAMember() {
         NodeReplies nodes = replies(replica(1).setGroup(0), replica(2).setGroup(0));
         assertThat(lines(nodes)).contains("node role lag heard library free address");
-        assertThat(StatusText.advice(nodes, any -> false, any -> false, "").orElseThrow())
+        assertThat(StatusText.advice(nodes, any -> false, any -> false, CommandOptions.connecting(""))
+                        .orElseThrow())
                 .endsWith("call ReplicaNode.replace on a node with a new ID");
     }
 
     @Test
     void adviceNeverStartsAServer() {
-        assertThat(StatusText.advice(replies(replica(1), replica(2)), any -> true, any -> false, " --x"))
+        assertThat(StatusText.advice(
+                        replies(replica(1), replica(2)), any -> true, any -> false, CommandOptions.connecting(" --x")))
                 .contains("start node 3 again; if it has lost its data: quorate cluster replace 3 --x");
-        assertThat(StatusText.advice(replies(replica(1)), any -> true, any -> false, ""))
+        assertThat(StatusText.advice(replies(replica(1)), any -> true, any -> false, CommandOptions.connecting("")))
                 .hasValueSatisfying(text -> assertThat(text)
                         .startsWith("start the nodes that are down")
                         .contains("cluster recover --help (on one machine)"));

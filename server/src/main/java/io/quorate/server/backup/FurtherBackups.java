@@ -62,8 +62,8 @@ record FurtherBackups(List<BackupReporter> groups) {
                 : Optional.of(new Concern(
                         "backup",
                         "at node " + node + ", " + subject(count) + " fail or lag",
-                        "the node's log and the status of each namespace say why",
-                        "quorate cluster status --namespace NAME"));
+                        "the node's log and the status of each namespace say why; list them",
+                        "quorate namespace list"));
     }
 
     private static String subject(long count) {

@@ -1,8 +1,11 @@
 package io.quorate.server.history;
 
+import io.quorate.admin.status.ShellWord;
 import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.HistoryStatus.Problem;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.config.NodeConfig;
@@ -107,6 +110,22 @@ final class HistoryService implements NodeService, StatusPart {
 
     private record Advice(ConcernKind kind, String remedy, String command) {}
 
+    /** The command that adds a node with the addresses in its config. */
+    private String addition(NodeId node) {
+        return config.members().stream()
+                .filter(member -> member.id().equals(node))
+                .findFirst()
+                .map(HistoryService::addition)
+                .orElse("");
+    }
+
+    private static String addition(Member member) {
+        String command = "quorate cluster add %s --address %s".formatted(member.id(), ShellWord.of(member.address()));
+        return member.clientAddress().isEmpty()
+                ? command
+                : command + " --client-address " + ShellWord.of(member.clientAddress());
+    }
+
     private Advice adviceFor(Problem problem) {
         return switch (problem.kind()) {
             case NOT_FOUNDED -> new Advice(ConcernKind.FOUNDING, "start all nodes; " + files.remedy(), "");
@@ -121,7 +140,7 @@ final class HistoryService implements NodeService, StatusPart {
                 new Advice(
                         ConcernKind.MEMBER_LIST,
                         "check the addresses, and add it to the running cluster",
-                        "quorate cluster add " + problem.node());
+                        addition(problem.node()));
             case MEMBER_LIST ->
                 new Advice(
                         ConcernKind.MEMBER_LIST,

@@ -1,8 +1,10 @@
 package io.quorate.server.observe;
 
 import io.quorate.admin.page.OperatorCommands;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.admin.wire.TlsFiles;
+import io.quorate.api.Member;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.ConfigReader;
@@ -13,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the {@link OperatorCommands} of a server from the way in which it was started. */
 final class ServerCommands {
@@ -37,54 +39,41 @@ final class ServerCommands {
      * @param isOperator whether the viewer may see paths on the node's machine
      */
     static OperatorCommands of(NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
-        String namespace = self.status().getNamespaceName();
-        if (namespace.isEmpty()) {
-            return ofNode(self, settings, replies, isOperator);
-        }
-        // The admin of a namespace need not be an operator of its nodes.
-        OperatorCommands ofNode = ofNode(self, settings, replies, false);
-        return OperatorCommands.withAccess(ofNode.program(), ofNode.access() + " --namespace " + namespace);
-    }
-
-    private static OperatorCommands ofNode(
-            NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
         StatusReply own = self.status();
         Optional<Path> config =
                 isOperator && !isSetByVariables(settings.values().keySet(), System.getenv())
                         ? config(System.getProperty("sun.java.command", ""))
                         : Optional.empty();
-        String members = own.getMembersList().stream()
-                .filter(member -> replies.stream().anyMatch(one -> one.getNode() == member.getNode()))
-                .map(MemberStatus::getClientAddress)
-                .filter(address -> !address.isEmpty())
-                .collect(Collectors.joining(","));
-        String name = OperatorCommands.NAME;
-        return of(
+        String members = endpoints(own, settings, replies);
+        String name = CommandOptions.NAME;
+        Optional<Path> folder = config.flatMap(file -> folder(file, own.getNode()));
+        String access = OperatorCommands.access(
+                members.isEmpty() ? self.endpoint() : members,
+                settings.clients().tls().map(tls -> new TlsFiles(tls.certificate(), tls.key(), tls.trust())),
+                isOperator);
+        CommandOptions options = new CommandOptions(
                 program(isOperator ? System.getProperty("quorate.command", name) : name),
-                config,
-                config.flatMap(file -> folder(file, own.getNode())),
-                OperatorCommands.access(
-                        members.isEmpty() ? self.endpoint() : members,
-                        settings.clients().tls().map(tls -> new TlsFiles(tls.certificate(), tls.key(), tls.trust())),
-                        isOperator));
+                folder.map(found -> " --dir " + ShellWord.of(found)).orElse(""),
+                folder.isPresent() ? "" : access,
+                own.getNamespaceName());
+        return new OperatorCommands(options, config);
     }
 
     /**
-     * Commands for nodes that were started in this way.
-     *
-     * @param config the config that starts nodes; empty if other options are needed too, or the viewer may not see its
-     *     path
-     * @param folder the folder of a cluster that {@code quorate up} started
+     * The addresses of the members that answer. If none of those leads, the others follow, since they may serve: this
+     * node may be cut off, or not yet added.
      */
-    static OperatorCommands of(String program, Optional<Path> config, Optional<Path> folder, String access) {
-        if (folder.isPresent()) {
-            String dir = " --dir " + ShellWord.of(folder.get());
-            return new OperatorCommands(
-                    program, dir, node -> Optional.of(program + " up" + dir), program + " cluster recover" + dir);
-        }
-        IntFunction<Optional<String>> serve = node ->
-                config.map(file -> "%s serve --config %s --node %s".formatted(program, ShellWord.of(file), node));
-        return new OperatorCommands(program, access, serve, program + " cluster salvage --help");
+    private static String endpoints(StatusReply own, NodeConfig settings, List<StatusReply> replies) {
+        Stream<String> answering = own.getMembersList().stream()
+                .filter(member -> replies.stream().anyMatch(one -> one.getNode() == member.getNode()))
+                .map(MemberStatus::getClientAddress);
+        Stream<String> all = own.getMembersCount() == 0
+                ? settings.members().stream().map(Member::clientAddress)
+                : own.getMembersList().stream().map(MemberStatus::getClientAddress);
+        return (replies.stream().anyMatch(StatusReply::getLeading) ? answering : Stream.concat(answering, all))
+                .filter(address -> !address.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     /** Whether environment variables supply settings, which a start from another shell would lack. */

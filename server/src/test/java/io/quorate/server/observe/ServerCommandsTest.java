@@ -3,6 +3,7 @@ package io.quorate.server.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.page.OperatorCommands;
+import io.quorate.admin.status.CommandOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -32,8 +33,8 @@ class ServerCommandsTest {
         assertThat(ServerCommands.config(serve + " --set server.data_dir=/var/lib/quorate"))
                 .isEmpty();
         assertThat(ServerCommands.config("io.quorate.cli.Main serve --node 1")).isEmpty();
-        OperatorCommands commands = ServerCommands.of("quorate", Optional.empty(), Optional.empty(), "");
-        assertThat(commands.start().apply(3)).isEmpty();
+        OperatorCommands commands = new OperatorCommands(CommandOptions.connecting(""), Optional.empty());
+        assertThat(commands.start(3)).isEmpty();
         Set<String> settings = Set.of("server.data_dir");
         assertThat(ServerCommands.isSetByVariables(settings, Map.of("QUORATE_SERVER_DATA_DIR", "/data")))
                 .isTrue();
@@ -44,17 +45,12 @@ class ServerCommandsTest {
     @Test
     void nodesAreStartedTheWayTheyWere() throws Exception {
         Path config = folder.resolve("my cluster").resolve("quorate.toml");
-        assertThat(ServerCommands.of("quorate", Optional.of(config), Optional.empty(), "")
-                        .start()
-                        .apply(3))
+        assertThat(new OperatorCommands(CommandOptions.connecting(" --endpoints a:1"), Optional.of(config)).start(3))
                 .contains("quorate serve --config '" + config + "' --node 3");
         Files.createDirectories(config.resolveSibling("run"));
         assertThat(ServerCommands.folder(config, 1)).isEmpty();
         Files.createFile(config.resolveSibling("run").resolve("node-1.pid"));
-        OperatorCommands up = ServerCommands.of(
-                "/q/quorate", Optional.of(config), ServerCommands.folder(config, 1), " --endpoints a:1");
-        assertThat(up.start().apply(3)).contains("/q/quorate up --dir '" + config.getParent() + "'");
-        assertThat(up.of("status")).isEqualTo("/q/quorate status --dir '" + config.getParent() + "'");
+        assertThat(ServerCommands.folder(config, 1)).contains(config.getParent());
     }
 
     @Test

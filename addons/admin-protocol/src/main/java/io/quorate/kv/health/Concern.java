@@ -2,7 +2,7 @@ package io.quorate.kv.health;
 
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 
 /**
  * A lasting problem that needs an operator's attention. A cluster with a concern may serve its clients, but it is not
@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
  * @param command the command line that helps, without the options that select the cluster; empty if none does
  */
 public record Concern(String kind, String problem, String remedy, String command) {
-
-    private static final Pattern CLIENT_COMMAND = Pattern.compile("quorate (cluster|kv|status)\\b");
 
     /** The concerns that a node reports in its status. */
     public static List<Concern> allOf(StatusReply status) {
@@ -32,22 +30,17 @@ public record Concern(String kind, String problem, String remedy, String command
         return !kind.equals("open-folder") && !kind.equals("command-rejected");
     }
 
-    /** Whether the command connects to the cluster, and so needs the options that select it. */
-    public boolean hasClientCommand() {
-        return CLIENT_COMMAND.matcher(command).lookingAt();
-    }
-
     /**
      * The remedy, followed by its command.
      *
-     * @param options the options that select the cluster, with a space before each
+     * @param complete adds the options that select the cluster to a command
      */
-    public String advice(String options) {
-        return command.isEmpty() ? remedy : remedy + ": " + command + (hasClientCommand() ? options : "");
+    public String advice(UnaryOperator<String> complete) {
+        return command.isEmpty() ? remedy : remedy + ": " + complete.apply(command);
     }
 
     /** The problem, the remedy and the command in one line. */
     public String text() {
-        return problem + "; " + advice("");
+        return problem + "; " + advice(UnaryOperator.identity());
     }
 }

@@ -78,7 +78,7 @@ class ClusterVerdictTest {
     @Test
     void concernOfSeveralMembersIsListedOnce() {
         assertThat(three().withAll(ClusterVerdictTest::concerned).verdict().concerns())
-                .extracting(concern -> concern.advice(" --dir d"))
+                .extracting(concern -> concern.advice(command -> command + " --dir d"))
                 .containsExactly("hurry: quorate cluster hurry --dir d");
     }
 
@@ -90,10 +90,9 @@ class ClusterVerdictTest {
     }
 
     @Test
-    void onlyCommandsThatConnectGetTheOptionsOfTheCluster() {
-        assertThat(new Concern("k", "p", "look", "df -h /data").advice(" --dir d"))
-                .isEqualTo("look: df -h /data");
-        assertThat(new Concern("k", "p", "look", "").advice(" --dir d")).isEqualTo("look");
+    void remedyWithoutACommandGetsNoOptions() {
+        assertThat(new Concern("k", "p", "look", "").advice(command -> command + " --dir d"))
+                .isEqualTo("look");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class Advice {
                     + lost.get(0)
                     + " is up: then only the network between the nodes is down, and the"
                     + " others may serve clients.";
-            all.add(OperatorCommands.line(text, commands.of("status")).put("pageOf", lost.get(0)));
+            all.add(OperatorCommands.line(text, commands.of("quorate status")).put("pageOf", lost.get(0)));
         }
         addStarts(lost);
         verdict.nodes().forEach(this::add);
@@ -73,14 +73,14 @@ final class Advice {
         if (replies.stream().anyMatch(StatusReply::hasGroup)) {
             advice.put(lost + "call ReplicaNode.replace on a node with a new ID.", "");
         } else {
-            advice.put(lost + "replace it:", commands.of("cluster replace " + node));
+            advice.put(lost + "replace it:", commands.of("quorate cluster replace " + node));
         }
     }
 
     /** Adds the advice to start the lost nodes, grouped by command: one command may start several. */
     private void addStarts(List<Integer> lost) {
-        Map<Optional<String>, List<Integer>> byCommand = lost.stream()
-                .collect(Collectors.groupingBy(commands.start()::apply, LinkedHashMap::new, Collectors.toList()));
+        Map<Optional<String>, List<Integer>> byCommand =
+                lost.stream().collect(Collectors.groupingBy(commands::start, LinkedHashMap::new, Collectors.toList()));
         byCommand.forEach((command, nodes) -> advice.put(startsOf(nodes, command.isPresent()), command.orElse("")));
     }
 
@@ -117,7 +117,7 @@ final class Advice {
 
     private void add(Concern concern) {
         String text = capitalized(concern.problem()) + ". " + capitalized(concern.remedy());
-        advice.put(text + (concern.command().isEmpty() ? "." : ":"), commands.of(concern));
+        advice.put(text + (concern.command().isEmpty() ? "." : ":"), commands.of(concern.command()));
     }
 
     private static String capitalized(String text) {

@@ -1,36 +1,24 @@
 package io.quorate.admin.page;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.kv.health.ClusterVerdict;
-import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * The command lines that the cluster page offers, with all options needed to run them unchanged.
  *
- * @param program the command to type for {@code quorate}
- * @param access the options with which commands reach the cluster, a space before each
- * @param start the command that starts a node; empty if none is known
- * @param afterLostQuorum the command for a cluster that has lost its quorum for good
+ * @param options has a folder only if {@code quorate up} has started the cluster
+ * @param config the config that starts nodes; empty if other options are needed too, or the viewer may not see its path
  */
-public record OperatorCommands(
-        String program, String access, IntFunction<Optional<String>> start, String afterLostQuorum) {
-
-    /** The name of the command. */
-    public static final String NAME = "quorate";
-
-    /** Commands for nodes that are started in an unknown way. */
-    public static OperatorCommands withAccess(String program, String access) {
-        return new OperatorCommands(program, access, node -> Optional.empty(), program + " cluster salvage --help");
-    }
+public record OperatorCommands(CommandOptions options, Optional<Path> config) {
 
     /**
      * The options that reach these endpoints, a space before each.
@@ -57,36 +45,40 @@ public record OperatorCommands(
         file.ifPresent(path -> options.append(name).append(ShellWord.of(path.toAbsolutePath())));
     }
 
-    /** A client command, with the options that connect it to this cluster. */
-    public String of(String words) {
-        return program + " " + words + access;
+    /** As {@link CommandOptions#complete}. */
+    String of(String command) {
+        return options.complete(command);
     }
 
-    /** The command that helps with a concern; empty if none does. */
-    String of(Concern concern) {
-        String command = concern.command();
-        if (!command.startsWith(NAME + " ")) {
-            return command;
-        }
-        String words = command.substring(NAME.length() + 1);
-        return concern.hasClientCommand() ? of(words) : program + " " + words;
+    /** The command that starts a node; empty if none is known. */
+    public Optional<String> start(int node) {
+        return options.folder().isEmpty()
+                ? config.map(file -> of("quorate serve --config %s --node %s".formatted(ShellWord.of(file), node)))
+                : Optional.of(of("quorate up"));
     }
 
-    /** The everyday commands for a healthy cluster. */
+    /** The command for a group that has lost its quorum for good. A namespace can lose it while its cluster has one. */
+    String afterLostQuorum() {
+        boolean canRecover = !options.folder().isEmpty() && options.namespace().isEmpty();
+        return of(canRecover ? "quorate cluster recover" : "quorate cluster salvage --help");
+    }
+
+    /** The everyday commands, as far as the cluster can run them now. */
     List<Json> all(ClusterVerdict verdict) {
         List<Json> all = new ArrayList<>();
-        all.add(line("See the same in a terminal:", of("status")));
-        if (verdict.nodes().size() > 1) {
+        all.add(line("See the same in a terminal:", of("quorate status")));
+        if (verdict.nodes().size() > 1 && verdict.state().serves()) {
             verdict.nodes().stream()
                     .filter(NodeVerdict::votes)
                     .filter(node -> node.condition() == Condition.UP)
                     .map(NodeVerdict::node)
                     .filter(node -> node != verdict.leader())
                     .findFirst()
-                    .ifPresent(node ->
-                            all.add(line("Let node " + node + " lead:", of("cluster transfer-leader " + node))));
-            all.add(line("Save all data:", of("cluster backup quorate.backup")));
-            all.add(line("See who votes, and at which addresses:", of("cluster members")));
+                    .ifPresent(node -> all.add(
+                            line("Let node " + node + " lead:", of("quorate cluster transfer-leader " + node))));
+            String data = options.namespace().isEmpty() ? "all data" : "the data of this namespace";
+            all.add(line("Save " + data + ":", of("quorate cluster backup quorate.backup")));
+            all.add(line("See who votes, and at which addresses:", of("quorate cluster members")));
         }
         return all;
     }

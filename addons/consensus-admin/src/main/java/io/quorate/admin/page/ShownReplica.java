@@ -1,6 +1,7 @@
 package io.quorate.admin.page;
 
 import io.quorate.admin.status.AdvertisedAddress;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.admin.status.RecentHistory;
 import io.quorate.api.EngineStatus;
@@ -76,9 +77,8 @@ record ShownReplica(int group, GroupStatus source, ApplicationPort port) impleme
 
     @Override
     public OperatorCommands commands(List<StatusReply> replies, boolean isOperator) {
-        return OperatorCommands.withAccess(
-                OperatorCommands.NAME,
-                OperatorCommands.access(endpoint(), port.tls(), isOperator)
-                        + (status().hasGroup() ? " --group " + group : ""));
+        String connection = OperatorCommands.access(endpoint(), port.tls(), isOperator)
+                + (status().hasGroup() ? " --group " + group : "");
+        return new OperatorCommands(CommandOptions.connecting(connection), Optional.empty());
     }
 }

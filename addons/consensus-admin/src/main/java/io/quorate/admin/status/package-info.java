@@ -5,6 +5,7 @@
  * of an application's replica.
  *
  * <ul>
+ *   <li>The commands that a status offers: {@link CommandOptions} completes them for a cluster.
  *   <li>Other parts of a status: {@link BackupReport}, {@link NodeFacts}, {@link DataFiles}, {@link ProcessMemory}, and
  *       the texts of {@link StatusNotes}.
  *   <li>Judgements: {@link Readiness}, {@link ClusterHealth}, {@code MissingVoters}, {@link BackupSummary}.

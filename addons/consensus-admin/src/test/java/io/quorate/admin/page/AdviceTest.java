@@ -3,6 +3,7 @@ package io.quorate.admin.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.json.Json;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict;
@@ -37,7 +38,7 @@ class AdviceTest {
                         new ClusterVerdict(state, 0, List.of(node), OptionalInt.empty()),
                         List.of(),
                         Map.of(3, "access refused"),
-                        OperatorCommands.withAccess("quorate", ""))
+                        new OperatorCommands(CommandOptions.connecting(""), Optional.empty()))
                 .all();
     }
 

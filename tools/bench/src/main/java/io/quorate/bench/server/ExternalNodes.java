@@ -1,6 +1,7 @@
 package io.quorate.bench.server;
 
 import com.google.common.io.Closer;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.api.NodeId;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ClusterNode;
@@ -48,14 +49,14 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
      * @throws io.quorate.kv.client.KvClientException if no node responds
      * @throws IllegalStateException if no node takes part in the cluster
      */
-    static ExternalNodes find(KvClientConfig config, String clusterOptions) {
+    static ExternalNodes find(KvClientConfig config, CommandOptions clusterOptions) {
         NodeReplies found = NodeReplies.ask(config);
         if (found.replies().isEmpty()) {
             throw Failure.nobodyAnswers();
         }
         if (!found.isAnyUp()) {
             throw new IllegalStateException(
-                    TypedName.in("no node takes part: see 'quorate status" + clusterOptions + "'"));
+                    TypedName.in("no node takes part: see '" + clusterOptions.complete("quorate status") + "'"));
         }
         return new ExternalNodes(found.replies());
     }

@@ -52,7 +52,7 @@ final class NamespaceComparison {
 
     /** Runs the benchmark; call it once. However it ends, it deletes its namespaces. */
     ClusterReport measure(PrintWriter err) throws IOException, InterruptedException {
-        ExternalNodes nodes = ExternalNodes.find(config, endpoints.again());
+        ExternalNodes nodes = ExternalNodes.find(config, endpoints.commandOptions());
         StatusReply any = nodes.foremost();
         options.setTransportAndStore(any.getTransport(), any.getStore());
         Machine machine = Machine.now();
@@ -61,7 +61,7 @@ final class NamespaceComparison {
         try (Closer closer = Closer.create()) {
             NamespaceClient client = new NamespaceClient(endpoints, err);
             closer.register(client::close);
-            ScratchNamespaces namespaces = new ScratchNamespaces(client, endpoints.again(), progress);
+            ScratchNamespaces namespaces = new ScratchNamespaces(client, endpoints.commandOptions(), progress);
             closer.register(() -> left.addAll(namespaces.deleteAll()));
             for (Combination parts : options.combinations()) {
                 scratches.put(parts, new Scratch(parts, namespaces, nodes, closer));

@@ -1,6 +1,7 @@
 package io.quorate.bench.server;
 
 import com.google.common.io.Closer;
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.bench.report.Machine;
@@ -29,7 +30,7 @@ final class RunningCluster {
     private static final int PINGS = 20;
 
     private final KvClientConfig config;
-    private final String clusterOptions;
+    private final CommandOptions clusterOptions;
     private final ServerOptions options;
     private final Consumer<String> progress;
     private final String columnFamily =
@@ -42,7 +43,8 @@ final class RunningCluster {
      * @param clusterOptions the command-line options that select this cluster, for use in the commands that messages
      *     suggest
      */
-    RunningCluster(KvClientConfig config, String clusterOptions, ServerOptions options, Consumer<String> progress) {
+    RunningCluster(
+            KvClientConfig config, CommandOptions clusterOptions, ServerOptions options, Consumer<String> progress) {
         this.config = config;
         this.clusterOptions = clusterOptions;
         this.options = options;
@@ -120,7 +122,7 @@ final class RunningCluster {
     }
 
     private String removalHint(String name) {
-        return TypedName.in("'quorate kv drop-cf " + name + clusterOptions + "' removes it");
+        return TypedName.in("'" + clusterOptions.complete("quorate kv drop-cf " + name) + "' removes it");
     }
 
     /** Writes in a session, so that a retry after an unknown outcome is applied only once. */

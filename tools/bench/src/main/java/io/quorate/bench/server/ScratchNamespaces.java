@@ -1,5 +1,6 @@
 package io.quorate.bench.server;
 
+import io.quorate.admin.status.CommandOptions;
 import io.quorate.admin.v1.CreateNamespaceRequest;
 import io.quorate.admin.v1.MovePlan;
 import io.quorate.admin.v1.Namespace;
@@ -26,7 +27,7 @@ final class ScratchNamespaces {
     private static final String NAMES = "bench-[0-9a-z]{8,9}-\\d+";
 
     private final NamespaceClient client;
-    private final String clusterOptions;
+    private final CommandOptions clusterOptions;
     private final Consumer<String> progress;
     private final String prefix = "bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
 
@@ -36,7 +37,7 @@ final class ScratchNamespaces {
     private List<Integer> nodes = List.of();
 
     /** @param clusterOptions the command-line options that select this cluster, for advice */
-    ScratchNamespaces(NamespaceClient client, String clusterOptions, Consumer<String> progress) {
+    ScratchNamespaces(NamespaceClient client, CommandOptions clusterOptions, Consumer<String> progress) {
         this.client = client;
         this.clusterOptions = clusterOptions;
         this.progress = progress;
@@ -142,6 +143,6 @@ final class ScratchNamespaces {
     }
 
     private String removalHint(String name) {
-        return TypedName.in("'quorate namespace delete " + name + clusterOptions + "' removes it");
+        return TypedName.in("'" + clusterOptions.complete("quorate namespace delete " + name) + "' removes it");
     }
 }

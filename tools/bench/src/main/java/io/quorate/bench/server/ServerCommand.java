@@ -135,7 +135,7 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         if (comparesEngines()) {
             return new NamespaceComparison(endpoints, options, progress).measure(run.err());
         }
-        return new RunningCluster(config, endpoints.again(), options, progress).measure();
+        return new RunningCluster(config, endpoints.commandOptions(), options, progress).measure();
     }
 
     private Subject start(Combination parts, Closer closer) throws IOException, InterruptedException {
