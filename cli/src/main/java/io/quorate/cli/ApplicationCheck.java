@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.api.NodeId;
 import io.quorate.api.internal.TypedText;
 import io.quorate.cli.local.ApplicationFile;
 import io.quorate.config.application.ApplicationKeys;
@@ -7,6 +8,7 @@ import io.quorate.config.application.ClientReading;
 import io.quorate.config.application.ReplicaReading;
 import io.quorate.config.reader.ConfigError;
 import io.quorate.config.reader.ConfigSources;
+import io.quorate.config.reader.MemberTables;
 import io.quorate.config.reader.References;
 import io.quorate.config.reader.ReplicaKeys;
 import io.quorate.server.config.Mistake;
@@ -49,6 +51,11 @@ record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<Strin
             }
             mistakes.addAll(replicas.mistakes());
             warnings.addAll(replicas.warnings());
+            if (!isAtReplica && mistakes.isEmpty()) {
+                for (MemberTables.Entry member : replicas.members()) {
+                    warnings.addAll(checkFiles(member.id(), file, environment, sets));
+                }
+            }
         }
         if (hasClient) {
             ClientReading client = new ClientReading(sources);
@@ -76,5 +83,20 @@ record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<Strin
                         mistakes.stream().sorted(ConfigError.IN_READING_ORDER).toList()),
                 warnings.stream().distinct().toList(),
                 values);
+    }
+
+    /** Warns if a member could not use its files here. That is no mistake, since its own machine may have others. */
+    private static List<String> checkFiles(
+            NodeId member, Path file, Map<String, String> environment, List<String> sets) {
+        List<String> asMember = new ArrayList<>(sets);
+        asMember.add(ApplicationKeys.NODE + "=" + member);
+        ReplicaReading reading = new ReplicaReading(ApplicationFile.withOverrides(file, environment, asMember));
+        reading.checkOwnNode();
+        return reading.mistakes().stream()
+                .limit(1)
+                .map(mistake ->
+                        "the files of node %s are not checked; use --node %1$s on its machine, since it could not start here: %2$s"
+                                .formatted(member, mistake))
+                .toList();
     }
 }

@@ -196,6 +196,23 @@ class ApplicationConfigTest {
     }
 
     @Test
+    void checkWithoutANodeNamesTheMembersWhoseFilesItCannotConfirm() throws IOException {
+        Path shop = folder.resolve("shop");
+        assertThat(Cli.run("init", shop.toString(), "--application").exit()).isZero();
+        String file = shop.resolve("quorate.toml").toString();
+        assertThat(Cli.run("config", "check", file).out()).doesNotContain("not checked");
+
+        Files.delete(shop.resolve("tls/2.crt"));
+        Files.writeString(shop.resolve("tls/3.key"), "no key");
+        Cli check = Cli.run("config", "check", file);
+
+        assertThat(check.exit()).isZero();
+        assertThat(check.out())
+                .contains("the files of node 2 are not checked", "2.crt", "the files of node 3", "3.key")
+                .doesNotContain("the files of node 1");
+    }
+
+    @Test
     void checkReadsAClientsFileAndPrintsNoToken() throws IOException {
         Cli check = Cli.run(
                 "config", "check", write("[client]\nendpoints = ['localhost:7301']\ntoken = 'hidden'"), "--json");
