@@ -87,6 +87,16 @@ class OfferedCommandsTest {
             runAllOfTheSources(Subject.NAMESPACE, shop);
             runAllOfTheSources(Subject.SERVER, server);
 
+            concerns.add(new Concern("planted", "it is late", "hurry", "quorate cluster explain"));
+            TestNodes.await(() -> Cli.run("namespace", "list", "--endpoints", nodes.address(2))
+                    .out()
+                    .contains("node 1: has a concern"));
+            String status = "quorate status --endpoints " + nodes.address(1) + " --namespace shop --plain-token";
+            assertThat(runPatiently(status).out())
+                    .contains("hurry: quorate cluster explain --endpoints " + nodes.address(1)
+                            + " --plain-token --namespace shop");
+            concerns.clear();
+
             nodes.stop(3);
             beginReplacement(shop);
             String replace = awaitOffer(server, REPLACE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
+import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.wire.Role;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
@@ -81,6 +82,17 @@ class NamespacePagesTest {
             assertThat(get(nodes, 3, "/namespaces/jobs/status", OPERATOR).body())
                     .contains(nodes.node(1).httpAddress().orElseThrow() + "/namespaces/jobs/status");
         }
+    }
+
+    @Test
+    void aConcernAtAnotherNodeIsListedWithItsNamespace() {
+        NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
+        shop.getEntryBuilder().setName("shop");
+        shop.addReplicasBuilder().setNode(1);
+        shop.addReplicasBuilder().setNode(3).getStateBuilder().setNeedsPerson(true);
+
+        assertThat(NamespacePages.problems(shop.build()))
+                .containsExactly("namespace shop at node 3 has a concern, which its page shows");
     }
 
     private HttpResponse<String> get(TestNodes nodes, int node, String path, String token) {
