@@ -200,6 +200,13 @@ public abstract class ReplicaNode implements AutoCloseable {
     public abstract List<PeerLink> links();
 
     /**
+     * As {@link Replica#awaitStop}, for this node. A group that fails or is closed does not end the wait.
+     *
+     * @throws ConsensusException with its {@link NodeStatus#failure}, if it stops by itself; it must still be closed
+     */
+    public abstract void awaitStop() throws InterruptedException;
+
+    /**
      * Transfers leadership of the groups that this node leads and that are not asleep, gives submitted commands a
      * moment to complete, and closes all replicas, the transport and the log. A second call only waits for the first.
      * Failures and threads are treated as by {@link Replica#close}.

@@ -96,6 +96,19 @@ class GroupsTest {
     }
 
     @Test
+    void aNodeIsAwaitedUntilItClosesAndNotItsGroups() throws Exception {
+        create(1);
+        cluster.add(5, "raft", 1);
+        ReplicaNode node = cluster.node(1);
+        cluster.replica(1, 5).close();
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(node::awaitStop).as("it waits").isInstanceOf(InterruptedException.class);
+
+        node.close();
+        node.awaitStop();
+    }
+
+    @Test
     void aNodeThatMissedTheRemovalDoesNotBringTheOldGroupBack() throws IOException {
         create(3);
         cluster.add(5, "raft", 1, 2, 3);

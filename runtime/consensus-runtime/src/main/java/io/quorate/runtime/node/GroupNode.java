@@ -331,7 +331,8 @@ public final class GroupNode implements AutoCloseable {
         return List.copyOf(open.values());
     }
 
-    Optional<ConsensusError> failure() {
+    /** Why the whole node has stopped by itself. */
+    public Optional<ConsensusError> failure() {
         return Optional.ofNullable(failure);
     }
 

@@ -76,6 +76,8 @@ final class RunningNode extends ReplicaNode {
     /** The engine of groups that name none; null until it is first needed, since finding it searches the class path. */
     private volatile @Nullable String foundEngine;
 
+    private volatile boolean isOpen = true;
+
     private record Open(RunningReplica replica, StateMachine state, OpenGroup group, OpenParts parts) {}
 
     RunningNode(
@@ -382,9 +384,14 @@ final class RunningNode extends ReplicaNode {
     }
 
     @Override
+    public void awaitStop() throws InterruptedException {
+        RunningReplica.awaitStop(node::failure, () -> isOpen);
+    }
+
+    @Override
     public void close() {
         // An election's callback may close the node too, so it is awaited outside the lock.
-        OpenParts.closeAll(this::closeAll, elections::awaitEnd);
+        OpenParts.closeAll(this::closeAll, () -> isOpen = false, elections::awaitEnd);
     }
 
     private void closeAll() {

@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -302,10 +303,16 @@ final class RunningReplica extends Replica {
 
     @Override
     public void awaitStop() throws InterruptedException {
-        while (failure().isEmpty() && parts.areOpen()) {
+        awaitStop(this::failure, parts::areOpen);
+    }
+
+    /** Waits until a replica or a node is closed, or throws its failure. */
+    static void awaitStop(Supplier<Optional<ConsensusError>> ownFailure, BooleanSupplier isOpen)
+            throws InterruptedException {
+        while (ownFailure.get().isEmpty() && isOpen.getAsBoolean()) {
             Thread.sleep(STOP_POLL_MILLIS);
         }
-        Optional<ConsensusError> failure = failure();
+        Optional<ConsensusError> failure = ownFailure.get();
         if (failure.isPresent()) {
             throw failure.get().asException();
         }
