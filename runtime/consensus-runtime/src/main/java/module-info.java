@@ -22,6 +22,8 @@ module io.quorate.runtime {
             io.quorate.testgroup;
     exports io.quorate.runtime.dual to
             io.quorate.config;
+    exports io.quorate.runtime.feed to
+            io.quorate.simulator;
     exports io.quorate.runtime.group to
             io.quorate.admin,
             io.quorate.simulator,

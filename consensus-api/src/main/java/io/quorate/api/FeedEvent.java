@@ -23,8 +23,7 @@ public sealed interface FeedEvent<C, R> {
 
     /**
      * The group has moved on without an event, as in an election. A reader that stores this place too can still resume
-     * after a replica has dropped the older ones. Only a reader that has caught up gets it, so these differ between
-     * readers.
+     * after a replica has dropped the older ones. These differ between readers.
      */
     record Advance<C, R>(FeedPlace place) implements FeedEvent<C, R> {}
 }

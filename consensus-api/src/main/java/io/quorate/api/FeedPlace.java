@@ -21,6 +21,13 @@ public record FeedPlace(Position position, int timers) {
      */
     public static final FeedPlace START = after(Position.START);
 
+    /**
+     * Begins a feed after every write that was acknowledged before the subscription. Its first event is an
+     * {@link FeedEvent.Advance} with the place that this stands for. Its text is {@code now}, and its position is none
+     * of any group.
+     */
+    public static final FeedPlace NOW = after(new Position(2, 0));
+
     private static final int TIMERS_MAX = 999_999_999;
     private static final Pattern TEXT = Pattern.compile("([-0-9a-f]{1,36})(?:\\.([1-9]\\d{0,8}))?");
 
@@ -42,6 +49,9 @@ public record FeedPlace(Position position, int timers) {
      * @throws IllegalArgumentException if it is not such a text
      */
     public static FeedPlace parse(String text) {
+        if (text.equals("now")) {
+            return NOW;
+        }
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
@@ -60,6 +70,9 @@ public record FeedPlace(Position position, int timers) {
 
     @Override
     public String toString() {
+        if (equals(NOW)) {
+            return "now";
+        }
         return timers == 0 ? position.toString() : position + "." + timers;
     }
 }

@@ -134,6 +134,11 @@ public interface GroupAdmin {
     /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */
     Optional<BackupStatus> backupStatus();
 
+    /** The reach and the readers of this replica's feed; empty without a {@link FeedSource}. Never blocks. */
+    default Optional<FeedStatus> feedStatus() {
+        return Optional.empty();
+    }
+
     /**
      * Changes the engine of the running group. All members must be up, and have that engine on their class paths.
      * Commands and reads wait for a moment.

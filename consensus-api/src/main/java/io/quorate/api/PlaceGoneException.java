@@ -1,8 +1,8 @@
 package io.quorate.api;
 
 /**
- * Ends a {@linkplain Replica#feed feed} at a replica that does not hold all events after the reader's place: they have
- * made room for newer ones, or the replica has begun from a later state.
+ * Ends a {@linkplain Replica#feed feed} at a replica that does not hold all events after the reader's place: they are
+ * beyond the limits of its {@link FeedSource}, or it has lost them, and no peer has offered them.
  *
  * <p>Another replica may still hold them. Otherwise, read the state with {@link Replica#readWithPosition}, and follow
  * the feed after that position.

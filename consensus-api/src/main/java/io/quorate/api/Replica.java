@@ -159,7 +159,7 @@ public abstract class Replica implements AutoCloseable {
      *
      * <p>Each subscriber begins at that place, and waits if this replica has not reached it. Its methods run on a
      * callback thread, and may block; a slow one holds up nobody. The feed never completes, and never skips an event.
-     * It ends with a {@link PlaceGoneException} if this replica does not hold the next event, and with a
+     * It ends with a {@link PlaceGoneException} if this replica cannot get the next event, and with a
      * {@link ConsensusException} if the replica stops or is removed, or refuses the place as {@link #readAt} does. A
      * subscriber that throws is cancelled, and gets no further signal. A state on disk refuses {@link FeedPlace#START}.
      */

@@ -122,4 +122,15 @@ public interface TypedGroup<C, R> {
      * codec fails on an event.
      */
     Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after);
+
+    /**
+     * Gives each event of the {@link #feed} to a handler, until the result is closed. If the handler throws an
+     * exception, or no replica can be reached, it pauses for up to 3 seconds, and goes on after the last event that was
+     * handled. So it never skips one.
+     *
+     * @param after a stored place, {@link FeedPlace#NOW}, or the place after a state that you have read
+     */
+    default FeedFollower follow(FeedPlace after, FeedHandler<C, R> handler) {
+        return new RetryingFollower<>(this::feed, after, handler).start();
+    }
 }

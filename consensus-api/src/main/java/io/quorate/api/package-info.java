@@ -20,7 +20,8 @@
  *       {@link SubmitLimits}. {@link ConsensusError} has the reasons and the texts of failures.
  *   <li>Positions and the feed: a result comes {@link Positioned}, with a {@link Position} that a read can wait for. A
  *       {@link FeedSource} has a feed of {@link FeedEvent}s, which a reader follows from a {@link FeedPlace}, unless it
- *       gets a {@link PlaceGoneException}.
+ *       gets a {@link PlaceGoneException}. A {@link FeedFollower} does that for a {@link FeedHandler}, with the retries
+ *       of {@code RetryingFollower}, and a {@link FeedStatus} shows the readers.
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link FoundingRule}. Watching it:
  *       {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus}, {@link ReplacementStatus}, {@link BackupStatus},
  *       {@link OperationProgress}, {@link Concern}. Changing its transport: {@link TransportChange},

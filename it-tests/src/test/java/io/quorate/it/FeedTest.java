@@ -120,7 +120,7 @@ class FeedTest {
 
     @ParameterizedTest
     @EnumSource(DiskLetters.class)
-    void aReaderOfAStateOnDiskBeginsAgainWithoutAGapWhileCommandsGoOn(DiskLetters kind) throws Exception {
+    void aReaderOfAStateOnDiskResumesOrBeginsAgainWithoutAGap(DiskLetters kind) throws Exception {
         Map<Path, StateMachine> states = new HashMap<>();
         DiskGroup.Opener opener = database -> {
             states.put(database, withFeed(kind, database));
@@ -132,15 +132,19 @@ class FeedTest {
                     join(group.replica(3).submitWithPosition(Bytes.utf8("a"))).position();
             Position second =
                     join(group.replica(3).submitWithPosition(Bytes.utf8("b"))).position();
-            group.stop(3);
-            group.start(3);
+            for (int id = 1; id <= 3; id++) {
+                join(group.replica(id).readAt(second, () -> true));
+                group.stop(id);
+                group.start(id);
+            }
             Replica replica = group.replica(3);
             StateMachine state = states.get(group.database(3));
             assertThat(join(replica.readAt(second, () -> DiskLetters.textOf(state)))
                             .value())
                     .isEqualTo("ab");
-            assertThat(FeedReader.of(replica.feed(FeedPlace.after(first))).awaitFailure())
-                    .isInstanceOf(PlaceGoneException.class);
+            assertThat(FeedReader.of(replica.feed(FeedPlace.after(first))).upTo(second))
+                    .as("after a rolling restart")
+                    .hasSize(1);
 
             CompletableFuture<?> load =
                     CompletableFuture.runAsync(() -> IntStream.range(0, 60).forEach(i -> group.submit(1, "" + i % 10)));
@@ -167,6 +171,26 @@ class FeedTest {
                                         .collect(Collectors.joining()))
                         .isEqualTo(last.value());
             });
+        }
+    }
+
+    @Test
+    void aReplicaThatJoinsANodesGroupFromASnapshotGetsItsFeed() throws Exception {
+        try (DiskGroup group =
+                new DiskGroup(folder, "raft", true, database -> withFeed(DiskLetters.SQLITE, database))) {
+            DiskLetters.SQLITE.create(group.database(1), "old");
+            group.start(1, group.members.subList(0, 1));
+            FeedPlace first = FeedPlace.after(
+                    join(group.replica(1).submitWithPosition(Bytes.utf8("a"))).position());
+            Position second =
+                    join(group.replica(1).submitWithPosition(Bytes.utf8("b"))).position();
+            join(group.replica(1).admin().snapshot());
+
+            group.add(2);
+            group.stop(1);
+
+            assertThat(group.replica(2).engine().status().snapshotPosition()).isGreaterThanOrEqualTo(second.index());
+            assertThat(FeedReader.of(group.replica(2).feed(first)).upTo(second)).hasSize(1);
         }
     }
 
@@ -387,6 +411,11 @@ class FeedTest {
             @Override
             public long feedBytesMax() {
                 return 10_000;
+            }
+
+            @Override
+            public long feedDiskBytesMax() {
+                return 0;
             }
         }
         CompletableFuture<Boolean> blocks = new CompletableFuture<>();

@@ -97,6 +97,11 @@ final class RemoteCounter extends TypedStateMachine<String, Long> implements Fee
     }
 
     @Override
+    public long feedDiskBytesMax() {
+        return feedBytes;
+    }
+
+    @Override
     protected void save(DataOutputStream out) throws IOException {
         out.writeLong(count);
     }

@@ -5,6 +5,7 @@ import io.quorate.backup.archive.ObjectParsers;
 import io.quorate.kv.KvParsers;
 import io.quorate.kv.state.StateParsers;
 import io.quorate.runtime.backup.BackupParsers;
+import io.quorate.runtime.feed.FeedParsers;
 import io.quorate.runtime.session.SessionParsers;
 import io.quorate.runtime.storage.snapshot.SnapshotFileParser;
 import java.util.List;
@@ -27,6 +28,9 @@ class SnapshotsFuzzTest extends CombinedTarget {
                 Map.entry('a', ArchiveParser.archives()),
                 Map.entry('i', ObjectParsers.indexes()),
                 Map.entry('l', ObjectParsers.logObjects()),
+                Map.entry('e', FeedParsers.blocks()),
+                Map.entry('o', FeedParsers.offers()),
+                Map.entry('g', FeedParsers.gaps()),
                 Map.entry('n', ObjectParsers.names())));
     }
 

@@ -61,10 +61,20 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
         }
     }
 
-    private synchronized void onEvent(FeedEvent<Bytes, Bytes> event) {
-        if (event.place().isAfter(place)) {
+    private synchronized void onEvent(Source from, FeedEvent<Bytes, Bytes> event) {
+        if (from.isCancelled) {
+            return;
+        }
+        if (place.equals(FeedPlace.NOW) || event.place().isAfter(place)) {
+            boolean wasNow = place.equals(FeedPlace.NOW);
             place = event.place();
             events.add(event);
+            if (wasNow) {
+                // Each source has another "now", so all begin again at this one.
+                sources.values().forEach(Source::cancel);
+                sources.clear();
+                connect();
+            }
             onNews();
         }
     }
@@ -99,12 +109,14 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
     private final class Source implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
         private final Boot<?, ?, ?> boot;
         private volatile Flow.@Nullable Subscription subscription;
+        private volatile boolean isCancelled;
 
         Source(Boot<?, ?, ?> boot) {
             this.boot = boot;
         }
 
         void cancel() {
+            isCancelled = true;
             Flow.Subscription given = subscription;
             if (given != null) {
                 given.cancel();
@@ -114,7 +126,7 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
         @Override
         public void onSubscribe(Flow.Subscription given) {
             subscription = given;
-            if (hasEnded()) {
+            if (hasEnded() || isCancelled) {
                 given.cancel();
             } else {
                 given.request(Long.MAX_VALUE);
@@ -123,12 +135,14 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
 
         @Override
         public void onNext(FeedEvent<Bytes, Bytes> event) {
-            onEvent(event);
+            onEvent(this, event);
         }
 
         @Override
         public void onError(Throwable failure) {
-            onSourceEnded(boot, failure);
+            if (!isCancelled) {
+                onSourceEnded(boot, failure);
+            }
         }
 
         @Override

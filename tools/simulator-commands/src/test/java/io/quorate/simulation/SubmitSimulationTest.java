@@ -56,6 +56,37 @@ class SubmitSimulationTest {
         assertThat(fired.get()).isGreaterThan(3 * WORLDS);
     }
 
+    @Test
+    @Seeded
+    void feedsOnDiskEqualWhatWasApplied(Seeds seeds) {
+        WorldRange.reach(
+                seeds,
+                WORLDS / 2,
+                seed -> {
+                    SubmitWorlds.Run run = StoredFeedWorlds.run(seed);
+                    assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+                    return run.feedCases();
+                },
+                "whole feeds");
+    }
+
+    static Stream<PlantedMistake> mistakesOfFeedsOnDisk() {
+        return Stream.of(
+                new PlantedMistake(
+                        "a replica fetches no events from its peers",
+                        "../feed/Backfill",
+                        "|| unasked.isEmpty()",
+                        "|| true"),
+                new PlantedMistake(
+                        "a page of the feed repeats events", "../feed/SegmentReader", "entry.isAfter(place) && ", ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakesOfFeedsOnDisk")
+    void aPlantedMistakeOfAFeedOnDiskIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, StoredFeedWorlds.class);
+    }
+
     static Stream<PlantedMistake> mistakesWithTimers() {
         return Stream.of(
                 new PlantedMistake(

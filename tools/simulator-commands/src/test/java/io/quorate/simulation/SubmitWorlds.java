@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Worlds with {@code submit}: states in memory and on disk, all engines, and changes between them. */
 public final class SubmitWorlds {
@@ -135,6 +136,10 @@ public final class SubmitWorlds {
     }
 
     static Run run(long seed) {
+        return run(seed, world -> {});
+    }
+
+    static Run run(long seed, Consumer<SubmitWorld> setUp) {
         SimRandom random = new SimRandom(seed).split("kind");
         StateMachineCheck<?> check = random.chance(0.5)
                 ? StateMachineCheck.of(Chain::new, Random::nextLong)
@@ -142,6 +147,7 @@ public final class SubmitWorlds {
                         .comparing(chain -> chain.hash);
         Simulation<?> simulation = simulation(seed, random);
         try (SubmitWorld world = check.world(seed)) {
+            setUp.accept(world);
             return new Run(simulation.running(() -> world).run(seed), world.results(), world.feedCases());
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.admin.port;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.quorate.admin.wire.BatchCodec;
@@ -16,6 +17,7 @@ import io.quorate.group.v1.FeedRequest;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.support.QueuedOnce;
 import io.quorate.support.session.CallerFailure;
+import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
@@ -83,14 +85,15 @@ final class ServedFeed extends ServedCall {
                 onReady();
             } else {
                 hasRequest = true;
-                follow(port.calls().following(user(Role.READ, METHOD), parsed));
+                String user = user(Role.READ, METHOD);
+                follow(port.calls().following(user, parsed), user);
             }
         } catch (RuntimeException e) {
             fail(CallerFailure.of(e));
         }
     }
 
-    private void follow(GroupCalls.Following request) {
+    private void follow(GroupCalls.Following request, String user) {
         if (feeds.open.size() >= feeds.countMax) {
             throw CallerFailure.of(new ConsensusError.Overloaded(
                     "the number of feeds at the client port (feeds_max)", feeds.countMax));
@@ -99,7 +102,11 @@ final class ServedFeed extends ServedCall {
         followed = request.service();
         applied = followed.status().applied();
         call.sendHeaders(new Metadata());
-        request.service().follow(request.after(), new Reader(request.service()), port.loop());
+        String address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress from
+                ? from.getHostString() + ":" + from.getPort()
+                : "an unknown address";
+        String name = user.isEmpty() ? address : user + " at " + address;
+        request.service().follow(request.after(), name, new Reader(request.service()), port.loop());
     }
 
     @Override

@@ -148,7 +148,7 @@ public final class FeedReader {
             lacking.add(resumption.endpoint());
         } else if (failure.isTurnedAway() && failure.isRetryable()) {
             lacking.add(resumption.endpoint());
-        } else if (!failure.isRetryable()) {
+        } else if (!failure.isRetryable() && !mayPassOver(failure)) {
             end(calls.exceptionOf(failure));
             return;
         }
@@ -161,6 +161,15 @@ public final class FeedReader {
         } else {
             end(calls.exceptionOf(failure));
         }
+    }
+
+    /** A replica of release 0.6.0 refuses {@link FeedPlace#NOW} as invalid, and another may know it. */
+    private boolean mayPassOver(Failure failure) {
+        return request.getAfter().equals(FeedPlace.NOW.toString())
+                && failure.cause() instanceof CallerFailure answer
+                && answer.code() == CallerFailure.Code.INVALID
+                && lacking.add(resumption.endpoint())
+                && !lacking.containsAll(calls.routes().endpoints());
     }
 
     void end(RuntimeException failure) {

@@ -68,9 +68,14 @@ public final class ChunkReader {
      * @throws IOException if the snapshot no longer exists
      */
     public ChunkReader(NodeId peer, SnapshotStore store, SnapshotInfo snapshot, Setup setup) throws IOException {
+        this(peer, snapshot, store.hold(snapshot), setup);
+    }
+
+    /** Reads a file that no store of snapshots has. */
+    public ChunkReader(NodeId peer, SnapshotInfo snapshot, SnapshotStore.Held file, Setup setup) {
         this.peer = peer;
         this.snapshot = snapshot;
-        this.file = store.hold(snapshot);
+        this.file = file;
         this.setup = setup;
     }
 

@@ -241,11 +241,15 @@ public final class CallerService {
     /**
      * Subscribes to the feed. Pass its results to {@link #resultOf}, and its error to {@link #failureOf}.
      *
+     * @param reader its name in the status
      * @param executor runs the subscriber's methods. It must neither block nor throw
      */
     public void follow(
-            FeedPlace after, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber, Executor executor) {
-        sessions.subscribe(after, subscriber, executor);
+            FeedPlace after,
+            String reader,
+            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
+            Executor executor) {
+        sessions.subscribe(after, reader, subscriber, executor);
     }
 
     private <T> CompletionStage<T> answer(Supplier<CompletionStage<T>> call) {

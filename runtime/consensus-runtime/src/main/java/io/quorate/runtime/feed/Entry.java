@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.Position;
+import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A place in the feed without the name of the history, and the event before that place, if any. */
 final class Entry {
@@ -13,6 +15,8 @@ final class Entry {
 
     /** The heap for an entry, the header of its array, and its cells in the ring. */
     private static final int OVERHEAD_BYTES = 96;
+
+    private static final int STORED_HEADER_BYTES = Long.BYTES + 3 * Integer.BYTES;
 
     private static final byte[] NO_BYTES = {};
 
@@ -71,6 +75,40 @@ final class Entry {
 
     long index() {
         return index;
+    }
+
+    /** The first index that may have an event after this place. */
+    long nextIndex() {
+        return step == LAST ? index + 1 : index;
+    }
+
+    long storedBytes() {
+        return STORED_HEADER_BYTES + (long) content.length;
+    }
+
+    void writeTo(ByteBuffer out) {
+        out.putLong(index)
+                .putInt(step)
+                .putInt(commandBytes)
+                .putInt(content.length)
+                .put(content);
+    }
+
+    /** Reads what {@link #writeTo} has written; null if the bytes are no event. */
+    static @Nullable Entry read(ByteBuffer in) {
+        if (in.remaining() < STORED_HEADER_BYTES) {
+            return null;
+        }
+        long index = in.getLong();
+        int step = in.getInt();
+        int commandBytes = in.getInt();
+        int size = in.getInt();
+        if (step < 1 || size < 0 || size > in.remaining() || commandBytes < TIMER || commandBytes > size) {
+            return null;
+        }
+        byte[] content = new byte[size];
+        in.get(content);
+        return new Entry(index, step, content, commandBytes);
     }
 
     long heapBytes() {

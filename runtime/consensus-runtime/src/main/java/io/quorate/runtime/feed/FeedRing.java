@@ -1,12 +1,8 @@
 package io.quorate.runtime.feed;
 
-import io.quorate.api.FeedPlace;
-import io.quorate.api.PlaceGoneException;
-import io.quorate.api.Position;
 import io.quorate.runtime.Invariant;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +26,6 @@ final class FeedRing {
     private long end;
 
     FeedRing(long bytesMax) {
-
         this.bytesMax = bytesMax;
     }
 
@@ -49,6 +44,10 @@ final class FeedRing {
 
     synchronized Entry floor() {
         return floor;
+    }
+
+    synchronized long end() {
+        return end;
     }
 
     /** Adds all events after the end, up to and including those at {@code index}. */
@@ -108,14 +107,12 @@ final class FeedRing {
     }
 
     /**
-     * The first event after a place; the end if no event lies before it; null if the place is not before the end.
-     *
-     * @throws PlaceGoneException if events after the place may be missing
+     * The first event after a place; the end if no event lies before it; null if the place is not before the end; and
+     * the place itself if events after it may be missing.
      */
-    synchronized @Nullable Entry next(Entry place, LongFunction<Position> positions) {
+    synchronized @Nullable Entry next(Entry place) {
         if (floor.isAfter(place)) {
-            FeedPlace oldest = floor.place(positions);
-            throw new PlaceGoneException(place.place(positions), oldest);
+            return place;
         }
         int low = 0;
         for (int high = count; low < high; ) {

@@ -101,18 +101,26 @@ public final class Administration {
     private CompletionStage<Membership> promoteAfter(CompletionStage<?> before, NodeId node) {
         CompletableFuture<ContactWatch> contact =
                 before.thenApply(done -> newWatch()).toCompletableFuture();
+        Supplier<CompletionStage<Boolean>> isReady = group.layer().readinessOf(node);
         return polls.until(
                 GroupAdmin.CATCH_UP_TIMEOUT,
-                () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch)),
+                () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch, isReady)),
                 () -> timeout(
                         GroupAdmin.CATCH_UP_TIMEOUT,
                         "node " + node + " has not caught up, and stays a learner: is it running?"));
     }
 
-    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(NodeId node, ContactWatch contact) {
+    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(
+            NodeId node, ContactWatch contact, Supplier<CompletionStage<Boolean>> isReady) {
         return operations
                 .view()
-                .thenCompose(view -> member(view.membership(), node).isVoter() || hasCaughtUp(view, node, contact)
+                .thenCompose(view -> {
+                    boolean isVoter = member(view.membership(), node).isVoter();
+                    return !isVoter && hasCaughtUp(view, node, contact)
+                            ? isReady.get()
+                            : CompletableFuture.completedStage(isVoter);
+                })
+                .thenCompose(mayVote -> mayVote
                         ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
                         : CompletableFuture.completedStage(Optional.empty()));
     }

@@ -2,6 +2,7 @@ package io.quorate.runtime.group;
 
 import io.quorate.api.BackupStatus;
 import io.quorate.api.FailedCommands;
+import io.quorate.api.FeedStatus;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
@@ -126,6 +127,11 @@ final class ApplicationAdmin implements GroupAdmin {
     @Override
     public Optional<BackupStatus> backupStatus() {
         return application.backupStatus();
+    }
+
+    @Override
+    public Optional<FeedStatus> feedStatus() {
+        return application.sessions().feed().status();
     }
 
     @Override

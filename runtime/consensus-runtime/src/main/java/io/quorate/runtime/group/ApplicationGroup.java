@@ -23,6 +23,7 @@ import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.database.GroupDatabase;
 import io.quorate.runtime.digest.Digests;
+import io.quorate.runtime.feed.FeedPeers;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
@@ -101,6 +102,7 @@ public final class ApplicationGroup implements AutoCloseable {
         this.sessions = parts.add(newSessions(plan));
         sessions.checkCommandsOver(calls);
         sessions.spillResultsTo(plan.spools());
+        plan.feedFolder.ifPresent(sessions::keepFeedIn);
         database.ifPresent(created -> created.prepare(sessions, this::stopFor));
         this.digests = parts.add(newDigests(plan, lanes, calls));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));
@@ -156,7 +158,7 @@ public final class ApplicationGroup implements AutoCloseable {
 
     /** The order of these wrappers determines the bytes of a snapshot. */
     private StateMachine outermostState() {
-        StateMachine state = digests.stateMachine();
+        StateMachine state = sessions.feed().guard(digests.stateMachine());
         StateMachine recorded = scheduled
                 .map(backup -> backup.record(state, SubmittedCommands::timeOf))
                 .orElse(state);
@@ -186,10 +188,24 @@ public final class ApplicationGroup implements AutoCloseable {
                 .flatMap(SnapshotStore::current)
                 .map(SnapshotInfo::size)
                 .orElse(0L));
+        connectFeed();
         group.servePeers();
         verdicts.ifPresent(Verdicts::start);
         database.ifPresent(created -> created.start(engine));
         scheduled.ifPresent(backup -> backup.start(new Subject()));
+    }
+
+    private void connectFeed() {
+        FeedPeers peers = new FeedPeers(
+                context.self(),
+                () -> engine().status().membership(),
+                group.calls(),
+                group.lanes(),
+                context.transport());
+        long snapshotIndex = group.snapshots()
+                .map(store -> store.current().map(SnapshotInfo::position).orElse(0L))
+                .orElse(Long.MAX_VALUE);
+        sessions.feed().connect(peers, snapshotIndex);
     }
 
     /** Hands the group to the application: its operations, and listeners that are added later, use the result. */
@@ -320,6 +336,12 @@ public final class ApplicationGroup implements AutoCloseable {
             scheduled.map(ScheduledBackup::concerns).ifPresent(all::addAll);
             database.map(GroupDatabase::concerns).ifPresent(all::addAll);
             return all;
+        }
+
+        @Override
+        public Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner) {
+            long index = sessions.feed().end();
+            return () -> sessions.feed().isSettledAt(learner, index);
         }
 
         @Override

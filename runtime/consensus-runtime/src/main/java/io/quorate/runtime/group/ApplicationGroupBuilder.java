@@ -4,9 +4,13 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
+import io.quorate.runtime.feed.FeedFolder;
+import io.quorate.runtime.feed.FeedSpace;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.position.HistoryNames;
+import io.quorate.runtime.storage.FileDisk;
 import io.quorate.runtime.storage.FreeSpace;
+import io.quorate.runtime.storage.WalFolder;
 import io.quorate.support.DigestInterval;
 import io.quorate.support.OpenParts;
 import java.nio.file.Path;
@@ -23,6 +27,7 @@ public final class ApplicationGroupBuilder {
     final SubmitLimits submitLimits;
 
     Optional<Path> backupFolder = Optional.empty();
+    Optional<FeedFolder> feedFolder = Optional.empty();
     Optional<Schedule> schedule = Optional.empty();
     Optional<CallbackPool> callbackPool = Optional.empty();
     Supplier<Optional<String>> history = Optional::empty;
@@ -90,6 +95,21 @@ public final class ApplicationGroupBuilder {
     /** Runs the application's callbacks on the threads of its node. */
     public ApplicationGroupBuilder callbackPool(CallbackPool ofNode) {
         callbackPool = Optional.of(ofNode);
+        return this;
+    }
+
+    /**
+     * Keeps the feed on disk, if the state machine asks for one.
+     *
+     * @param dataFolder that of the replica, or of its node
+     */
+    public ApplicationGroupBuilder feedIn(Path dataFolder, FeedSpace space) {
+        Path folder = WalFolder.feedOf(dataFolder, group.context.group());
+        String storage = group.context.storage().incarnation().toString();
+        Supplier<List<String>> owners =
+                () -> historyIds.get().stream().map(id -> storage + "/" + id).toList();
+        feedFolder =
+                Optional.of(new FeedFolder(() -> FileDisk.in(folder), space, owners, () -> wallMillis.getAsLong()));
         return this;
     }
 

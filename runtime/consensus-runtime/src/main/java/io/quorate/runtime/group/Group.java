@@ -63,6 +63,11 @@ public final class Group implements AutoCloseable {
             return List.of();
         }
 
+        /** Asks whether a learner has all that the layer keeps beside the log, as of this call. */
+        default Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner) {
+            return () -> CompletableFuture.completedStage(true);
+        }
+
         /** Called before the engine is stopped for an error. */
         default void onStop(ConsensusError error) {}
     }
@@ -216,6 +221,10 @@ public final class Group implements AutoCloseable {
 
     public Administration admin() {
         return admin;
+    }
+
+    Layer layer() {
+        return layer;
     }
 
     Polls polls() {

@@ -16,9 +16,11 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.StagedBackup;
+import io.quorate.runtime.feed.FeedSpace;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.group.EventSummary;
@@ -31,9 +33,12 @@ import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
 import io.quorate.runtime.support.FolderConcern;
 import io.quorate.support.OpenParts;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -98,7 +103,8 @@ public final class GroupNode implements AutoCloseable {
                 new CallbackPool(),
                 new EventSummary(plan.self().id(), control),
                 SharedParts.backupsOf(plan),
-                new FolderConcern(plan.self().id(), plan.folder()));
+                new FolderConcern(plan.self().id(), plan.folder()),
+                new FeedSpace());
         this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
         this.loop =
@@ -422,9 +428,20 @@ public final class GroupNode implements AutoCloseable {
             node.catalog().remove(group);
             restores.refresh(group);
             node.backups().ifPresent(scheduler -> scheduler.remove(group));
-
+            if (node.control().hasThreads()) {
+                deleteFeed(group);
+            }
             return true;
         });
+    }
+
+    private void deleteFeed(int group) {
+        Path folder = WalFolder.feedOf(node.plan().folder(), group);
+        try {
+            DurableFiles.deleteTree(folder);
+        } catch (IOException e) {
+            throw new ConsensusException(new ConsensusError.StorageFailed(folder + " cannot be deleted: " + e), e);
+        }
     }
 
     /** Runs an operation on a group that is not open, and refuses it if another one is running on that group. */

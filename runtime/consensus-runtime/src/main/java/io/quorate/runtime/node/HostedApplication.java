@@ -6,6 +6,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.group.ApplicationGroup;
+import io.quorate.runtime.group.ApplicationGroupBuilder;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.group.RemovalWatch;
@@ -38,9 +39,12 @@ final class HostedApplication extends HostedGroup implements OpenGroup {
     private ApplicationGroup build(SharedParts node, GatedTransport gate) {
         // It also stands for the history of a node that has never met a peer.
         String incarnation = storage().incarnation().toString();
-        return builder()
-                .forApplication(node.plan().submitLimits())
-                .clock(node.environment().wallMillis())
+        ApplicationGroupBuilder chosen = builder().forApplication(node.plan().submitLimits());
+        // A simulated node has no real folder.
+        if (node.control().hasThreads()) {
+            chosen.feedIn(node.plan().folder(), node.feeds());
+        }
+        return chosen.clock(node.environment().wallMillis())
                 .digestInterval(node.plan().digestInterval())
                 .callbackPool(node.callbacks())
                 .backups(node.plan().folder())
@@ -71,6 +75,12 @@ final class HostedApplication extends HostedGroup implements OpenGroup {
     @Override
     Group group() {
         return application.group();
+    }
+
+    /** A replica takes the place of another only once it has the feed too. */
+    @Override
+    public boolean isJoining() {
+        return super.isJoining() || (!isClosed() && sessions().feed().isFetching());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
+import io.quorate.runtime.feed.FeedSpace;
 import io.quorate.runtime.group.EventSummary;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
@@ -34,7 +35,8 @@ record SharedParts(
         CallbackPool callbacks,
         EventSummary events,
         Optional<BackupScheduler> backups,
-        FolderConcern folder) {
+        FolderConcern folder,
+        FeedSpace feeds) {
 
     static Optional<BackupScheduler> backupsOf(NodePlan plan) {
         return plan.backups()

@@ -72,7 +72,7 @@ public final class HistoryNames {
     }
 
     /** Applications store positions, so this must never change. 0 is left to the start. */
-    private static long hash(String id) {
+    public static long hash(String id) {
         UUID hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
         return (hash.getMostSignificantBits() ^ hash.getLeastSignificantBits()) | 1;
     }

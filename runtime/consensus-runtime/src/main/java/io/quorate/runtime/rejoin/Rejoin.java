@@ -13,6 +13,8 @@ import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryQuestion;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.peer.Download;
+import io.quorate.runtime.peer.NotReceived;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.SourceCalls.Offer;
@@ -145,8 +147,14 @@ public final class Rejoin implements AutoCloseable {
         try {
             Storage storage = storageFor(point);
             SnapshotStore store = point.snapshotsIn(storage, 0);
-            Download download = attempt.add(
-                    new Download(leader, offer.stream(), store, timer, transport.transfers(), calls, lanes));
+            Download download = attempt.add(new Download(
+                    RejoinMessages.Chunk.at(leader),
+                    offer.stream(),
+                    store,
+                    timer,
+                    transport.transfers(),
+                    calls,
+                    lanes));
             return download.start()
                     .whenComplete((published, failure) -> forgetIfComplete(download))
                     .thenApply(published -> finish(leader, point, storage));

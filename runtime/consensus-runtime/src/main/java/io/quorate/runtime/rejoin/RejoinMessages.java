@@ -2,7 +2,9 @@ package io.quorate.runtime.rejoin;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.peer.Download;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.ChunkRequest;
 import java.time.Duration;
@@ -64,6 +66,10 @@ final class RejoinMessages {
     }
 
     record Chunk(long position, long offset) implements ChunkRequest {
+
+        static Download.Source at(NodeId peer) {
+            return new Download.Source(peer, CHUNK, (position, offset) -> new Chunk(position, offset).encode());
+        }
 
         Bytes encode() {
             return Fields.write(out -> {

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.peer.NotReceived;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;

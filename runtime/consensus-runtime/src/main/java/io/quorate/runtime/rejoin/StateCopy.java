@@ -12,6 +12,8 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.peer.Download;
+import io.quorate.runtime.peer.NotReceived;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
@@ -190,7 +192,13 @@ public final class StateCopy implements AutoCloseable {
     private Download open(NodeId peer, SnapshotInfo offered, SnapshotStore store) {
         try {
             return download.add(new Download(
-                    peer, offered, store, Download.newTimer(lanes.nanoTime()), transport.transfers(), calls, lanes));
+                    RejoinMessages.Chunk.at(peer),
+                    offered,
+                    store,
+                    Download.newTimer(lanes.nanoTime()),
+                    transport.transfers(),
+                    calls,
+                    lanes));
         } catch (IOException e) {
             throw new ConsensusException(new ConsensusError.StorageFailed("a state cannot be received: " + e), e);
         }

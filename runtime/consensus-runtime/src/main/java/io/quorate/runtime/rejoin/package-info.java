@@ -3,8 +3,8 @@
  * {@link io.quorate.runtime.generation.JoinPoint} over the peer transport. Internal.
  *
  * <p>{@link Rejoin} asks, and the peer's {@link JoinPointSource} answers. A rejoin begins with a {@link Loss}, in the
- * folder of a {@link RejoinHost}. Its steps are {@code Survey}, {@code SourceCalls} and {@code Download}. A
- * {@link StateCopy} fetches only a state in the same way, for a member that keeps its log.
+ * folder of a {@link RejoinHost}. Its steps are {@code Survey}, {@code SourceCalls} and a download. A {@link StateCopy}
+ * fetches only a state in the same way, for a member that keeps its log.
  */
 @NullMarked
 package io.quorate.runtime.rejoin;

@@ -11,12 +11,14 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
+import io.quorate.runtime.feed.FeedSpace;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.ApplicationGroup;
+import io.quorate.runtime.group.ApplicationGroupBuilder;
 import io.quorate.runtime.group.EventLog;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -141,7 +143,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         }
         store.followBoots(() -> logsIn(storage));
         HistoryGate gate = parts.add(gate(store));
-        ApplicationGroup application = parts.add(builder(plan.context(storage, gate, gate.initialMembers()))
+        ApplicationGroupBuilder chosen = builder(plan.context(storage, gate, gate.initialMembers()))
                 .housekeeping(housekeeping)
                 .joinPoints(gate::belongsTo)
                 .addresses(plan.transport()::addressProblem)
@@ -153,8 +155,11 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                 // After a rejoin, the database may have the mark of the awaited
                 // history.
                 .history(store::id)
-                .historyIds(gate::historyIds)
-                .build());
+                .historyIds(gate::historyIds);
+        if (plan.storage().survivesProcess()) {
+            chosen.feedIn(context.directory(), new FeedSpace());
+        }
+        ApplicationGroup application = parts.add(chosen.build());
         Group group = application.group();
         group.engine().addListener(new EventLog());
         RemovalWatch.addTo(application, Optional::empty);

@@ -140,6 +140,7 @@ final class DurableSessions implements StateMachine {
             changes.put(SessionRows.TIME_KEY, timeRow());
             hasOtherWriter = false;
         }
+        context.feed().beforeCommit(position);
         owner.commit(state, position, changes);
     }
 
@@ -180,6 +181,7 @@ final class DurableSessions implements StateMachine {
         if (owner.hasChange()) {
             commit(position);
         } else {
+            context.feed().beforeCommit(position);
             state.skipTo(position);
         }
     }

@@ -27,6 +27,8 @@ import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.runtime.feed.Feed;
+import io.quorate.runtime.feed.FeedFolder;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.MemoryBudget;
@@ -623,7 +625,40 @@ public final class ReplicaSessions implements AutoCloseable {
      */
     public void subscribe(
             FeedPlace after, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber, Executor executor) {
-        deduplicator.context().feed().subscribe(after, subscriber, executor, positions);
+        subscribe(after, null, subscriber, executor);
+    }
+
+    /**
+     * The same for any reader. Internal.
+     *
+     * @param remoteName null for a reader in this process
+     * @hidden
+     */
+    public void subscribe(
+            FeedPlace after,
+            @Nullable String remoteName,
+            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
+            Executor executor) {
+        Feed.Request request = new Feed.Request(after, remoteName, () -> read(ReadMode.LINEARIZABLE));
+        feed().subscribe(request, subscriber, executor, positions);
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public Feed feed() {
+        return deduplicator.context().feed();
+    }
+
+    /**
+     * As {@link Feed#keepIn}. Internal.
+     *
+     * @hidden
+     */
+    public void keepFeedIn(FeedFolder folder) {
+        feed().keepIn(folder, lanes);
     }
 
     /**

@@ -306,7 +306,7 @@ class FeedTest {
         fill(heap, later, 1, 99);
         assertThat(small.floor().index()).isZero();
         assertThat(quiet.bytes()).isEqualTo(13 * EVENT_BYTES);
-        assertThat(quiet.next(quiet.floor(), positions::at).index()).isEqualTo(14);
+        assertThat(quiet.next(quiet.floor()).index()).isEqualTo(14);
         assertThat(later.bytes() / EVENT_BYTES).isBetween(13L, 15L);
 
         heap.remove(quiet);

@@ -18,12 +18,19 @@ import java.util.List;
  */
 public final class WalFolder {
 
+    static final String FEEDS = "feed";
+
     private WalFolder() {}
 
     /** Whether the folder has any file of a storage. */
     public static boolean hasStorage(Path folder) throws IOException {
         return names(folder).stream()
                 .anyMatch(name -> WalFiles.isOurs(name) && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
+    }
+
+    /** The folder of a group's feed. A storage ignores folders, so releases without such feeds do too. */
+    public static Path feedOf(Path folder, int group) {
+        return folder.resolve(FEEDS).resolve(Integer.toString(group));
     }
 
     private static List<String> names(Path folder) throws IOException {

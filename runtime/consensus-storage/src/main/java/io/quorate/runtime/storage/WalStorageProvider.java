@@ -8,6 +8,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import io.quorate.runtime.storage.wal.WalFormat;
@@ -118,6 +119,7 @@ public final class WalStorageProvider implements StorageProvider {
             FileDisk disk = FileDisk.in(context.directory());
             DirectoryLock lock = DirectoryLock.acquire(disk.directory());
             try {
+                DurableFiles.deleteTree(disk.directory().resolve(WalFolder.FEEDS));
                 WalFiles.destroy(disk);
             } finally {
                 lock.close();

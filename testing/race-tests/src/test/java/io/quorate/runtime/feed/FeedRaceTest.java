@@ -72,9 +72,20 @@ class FeedRaceTest {
     void aReaderOfTheRingSeesWholeBatches() {
         explore(40, () -> {
             FeedRing ring = new FeedRing(1 << 10);
+            concurrently(() -> ring.append(List.of(Entry.timer(1, Bytes.EMPTY)), 1), () -> ring.next(Entry.after(0)));
+        });
+    }
+
+    @RaceTest(@Planted(in = WriteQueue.class, right = "synchronized long add(", wrong = "long add("))
+    void theWriterGetsEachQueuedBlockOnce() {
+        explore(40, () -> {
+            WriteQueue queue = new WriteQueue(new FeedSpace(), false);
+            List<Block> taken = new ArrayList<>();
             concurrently(
-                    () -> ring.append(List.of(Entry.timer(1, Bytes.EMPTY)), 1),
-                    () -> ring.next(Entry.after(0), index -> FeedPlace.START.position()));
+                    () -> queue.add(new Block(0, 1, 0, List.of())),
+                    () -> taken.addAll(queue.take().blocks()));
+            taken.addAll(queue.take().blocks());
+            check(taken.size() == 1, "it has the block");
         });
     }
 

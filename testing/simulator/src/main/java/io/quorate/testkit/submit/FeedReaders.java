@@ -46,6 +46,7 @@ public final class FeedReaders<K> {
 
     private record Bookmark<K>(String place, K reached) {}
 
+    private final K start;
     private final Check<K> check;
     private final Consumer<String> counts;
     private final List<Bookmark<K>> bookmarks = new ArrayList<>();
@@ -55,6 +56,7 @@ public final class FeedReaders<K> {
      * @param counts gets a name for each thing that happens
      */
     public FeedReaders(Check<K> check, K start, Consumer<String> counts) {
+        this.start = start;
         this.check = check;
         this.counts = counts;
         bookmarks.add(new Bookmark<>(FeedPlace.START.toString(), start));
@@ -68,6 +70,15 @@ public final class FeedReaders<K> {
     public Reader follow(SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
         Reader reader = new Reader(host, sessions, query, random);
         reader.subscribe(bookmarks.get(random.below(bookmarks.size())));
+        return reader;
+    }
+
+    /** Starts a reader before the first event, which fails the world if a place is gone. */
+    Reader requireWhole(SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
+        Reader reader = new Reader(host, sessions, query, random);
+        reader.needsAll = true;
+        reader.subscribe(new Bookmark<>(FeedPlace.START.toString(), start));
+        counts.accept("whole feeds");
         return reader;
     }
 
@@ -86,6 +97,7 @@ public final class FeedReaders<K> {
         private long demand;
         private boolean isCancelled;
         private boolean hasFailed;
+        private boolean needsAll;
 
         private Reader(SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
             this.host = host;
@@ -143,6 +155,9 @@ public final class FeedReaders<K> {
             subscription = null;
             if (error instanceof PlaceGoneException gone) {
                 counts.accept("places gone");
+                if (needsAll) {
+                    host.fail("node " + host.id() + " has lost events for good: " + gone);
+                }
                 if (!gone.oldest().isAfter(FeedPlace.parse(last.place))) {
                     host.fail("node " + host.id() + " has lost a place that it holds: " + gone);
                 }

@@ -58,6 +58,7 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private final List<SubmittingProcess> processes = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
     private @Nullable SimHost anyHost;
+    private boolean hasFeedOnDisk;
     private long leaptMillis;
     private long nextLeapAtMillis = LEAP_EVERY_MILLIS;
 
@@ -103,7 +104,16 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         SubmittingProcess process = new SubmittingProcess(
                 host, sessions, requests, new PositionReader(host, sessions, requests, positions, feeds));
         processes.add(process);
-        return process;
+        return hasFeedOnDisk ? new FeedOnDisk(host, context, sessions, process, feeds) : process;
+    }
+
+    /**
+     * Gives the replicas feeds on their disks, which they complete from each other. Internal.
+     *
+     * @hidden
+     */
+    public void keepFeedsOnDisk() {
+        hasFeedOnDisk = true;
     }
 
     private long wallMillis(SimHost host) {

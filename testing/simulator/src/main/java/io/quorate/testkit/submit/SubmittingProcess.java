@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
+import io.quorate.api.Position;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateMachine;
@@ -16,6 +17,7 @@ import io.quorate.testkit.sim.SimServer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class SubmittingProcess implements SimServer.Instance {
     private final SimRandom random;
     private final AtomicInteger highestApplied = new AtomicInteger();
     private @Nullable ConsensusEngine engine;
+    private Predicate<Position> hasRead = latest -> true;
     private int pending;
     private boolean isSatisfied;
 
@@ -58,6 +61,11 @@ final class SubmittingProcess implements SimServer.Instance {
         engine = started;
         sessions.start(started);
         act();
+    }
+
+    /** Adds to its goal that another reader has passed the latest position. */
+    void alsoAwait(Predicate<Position> hasPassed) {
+        hasRead = hasPassed;
     }
 
     private void act() {
@@ -147,7 +155,10 @@ final class SubmittingProcess implements SimServer.Instance {
      * not a member.
      */
     Optional<String> pendingGoal(Membership members) {
-        boolean isDone = (isSatisfied || isExcused()) && pending == 0 && reader.isDone();
+        boolean isDone = (isSatisfied || isExcused())
+                && pending == 0
+                && reader.isDone()
+                && hasRead.test(requests.latestPosition());
         return host.isDead() || isDone || !members.contains(host.id())
                 ? Optional.empty()
                 : Optional.of("a submit succeeds at node "

@@ -6,7 +6,7 @@
  * <ul>
  *   <li>A world: {@link SubmitWorld}, {@code SubmittingProcess}, {@code Commands}.
  *   <li>Watching the state machine: {@code Subject}, {@code Probe}, {@code Executions}.
- *   <li>Positions and the feed: {@code PositionReader}, {@code FeedReaders}, {@code PositionCheck}.
+ *   <li>Positions and the feed: {@code PositionReader}, {@code FeedReaders}, {@code PositionCheck}, {@code FeedOnDisk}.
  *   <li>Checks: {@code Requests}, {@code SnapshotCheck}, {@code StateFields}.
  *   <li>A rolling upgrade: {@link UpgradeCheck} runs an {@code UpgradeWorld}, whose {@code Rollout} restarts each
  *       {@code UpgradeProcess} with one of the two {@code Releases} of an {@code Upgrade}. {@code UpgradeCommands}

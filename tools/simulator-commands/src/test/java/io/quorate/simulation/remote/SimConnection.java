@@ -216,7 +216,7 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                     isAsked = true;
                     if (!isSubscribed) {
                         isSubscribed = true;
-                        port.service().follow(after, this, port.host().lanes()::loop);
+                        port.service().follow(after, "client", this, port.host().lanes()::loop);
                     }
                     reply();
                 });

@@ -1,19 +1,18 @@
-package io.quorate.runtime.rejoin;
+package io.quorate.runtime.peer;
 
 import io.quorate.api.NodeId;
-import io.quorate.runtime.peer.PeerCalls;
 
 /** The leader has not delivered; another attempt of the {@link Rejoin} may succeed. */
-final class NotReceived extends RuntimeException {
+public final class NotReceived extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    NotReceived(String reason) {
+    public NotReceived(String reason) {
         super(reason);
     }
 
     /** For a call to {@code peer} that has failed. */
-    static NotReceived from(NodeId peer, Throwable failure) {
+    public static NotReceived from(NodeId peer, Throwable failure) {
         return new NotReceived(
                 "node " + peer + ": " + PeerCalls.errorOf(failure).message());
     }

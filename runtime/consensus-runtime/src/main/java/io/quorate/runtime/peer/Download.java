@@ -1,4 +1,4 @@
-package io.quorate.runtime.rejoin;
+package io.quorate.runtime.peer;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
@@ -6,9 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.internal.TransferBudget;
-import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
-import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
 import io.quorate.runtime.transfer.SnapshotChunk;
 import io.quorate.runtime.transfer.SnapshotFetcher;
 import io.quorate.runtime.transfer.TransferTimer;
@@ -19,10 +17,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the state of a join point from a {@link JoinPointSource}: a {@link SnapshotFetcher} whose requests are calls.
+ * Fetches a file from a peer, such as the state of a join point: a {@link SnapshotFetcher} whose requests are calls.
  * Each is sent once, since the fetcher knows what to request again. Loop lane only.
  */
-final class Download implements AutoCloseable {
+public final class Download implements AutoCloseable {
 
     private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -34,6 +32,15 @@ final class Download implements AutoCloseable {
 
     private record Answer(long position, long offset, Bytes bytes) implements SnapshotChunk {}
 
+    /** Whom a download asks, and how. */
+    public record Source(NodeId peer, String topic, Encoder encoder) {}
+
+    /** Makes the request for a chunk. */
+    public interface Encoder {
+        Bytes encode(long position, long offset);
+    }
+
+    private final Source source;
     private final NodeId peer;
     private final PeerCalls calls;
     private final Lanes lanes;
@@ -41,12 +48,12 @@ final class Download implements AutoCloseable {
     private final CompletableFuture<Void> published = new CompletableFuture<>();
 
     /** The timer for all downloads of one rejoin. */
-    static TransferTimer newTimer(long nowNanos) {
+    public static TransferTimer newTimer(long nowNanos) {
         return new TransferTimer(RETRY_NANOS, TransferTimer.TIMEOUT_NANOS, nowNanos);
     }
 
-    Download(
-            NodeId peer,
+    public Download(
+            Source source,
             SnapshotInfo offered,
             SnapshotStore store,
             TransferTimer timer,
@@ -54,14 +61,15 @@ final class Download implements AutoCloseable {
             PeerCalls calls,
             Lanes lanes)
             throws IOException {
-        this.peer = peer;
+        this.source = source;
+        this.peer = source.peer;
         this.calls = calls;
         this.lanes = lanes;
         this.fetcher = new SnapshotFetcher(peer, offered, store, timer, budget, this::request);
     }
 
     /** Completes when the snapshot is published, or fails with {@link NotReceived}. */
-    CompletionStage<Void> start() {
+    public CompletionStage<Void> start() {
         tick();
         return published;
     }
@@ -74,7 +82,7 @@ final class Download implements AutoCloseable {
     }
 
     private void request(long position, long offset) {
-        calls.callOnce(peer, RejoinMessages.CHUNK, new Chunk(position, offset).encode(), CHUNK_TIMEOUT)
+        calls.callOnce(peer, source.topic, source.encoder.encode(position, offset), CHUNK_TIMEOUT)
                 .whenComplete((bytes, failure) -> {
                     if (failure == null) {
                         advance(new Answer(position, offset, bytes));
@@ -103,7 +111,7 @@ final class Download implements AutoCloseable {
     }
 
     /** Whether all bytes have arrived. After a failure, they were not the snapshot's. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return fetcher.isComplete();
     }
 

@@ -1,0 +1,53 @@
+package io.quorate.runtime.feed;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.support.Fields;
+import java.io.DataInputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/** The calls between the feeds of a group, at one replica. Thread-safe. */
+final class FeedExchange {
+    private final PeerCalls calls;
+    private final LongSupplier applied;
+    private final Backfill backfill;
+    private final SegmentSender sender;
+
+    /** @param applied the state's position */
+    FeedExchange(FeedArchive archive, FeedPeers peers, LongSupplier applied) {
+        this.calls = peers.calls();
+        this.applied = applied;
+        this.backfill = new Backfill(archive, peers, applied);
+        this.sender = new SegmentSender(archive, peers, applied);
+    }
+
+    void start() {
+        backfill.request();
+        calls.serve(FeedMessages.OFFER, (from, request) -> sender.offer(request));
+        calls.serveInOrder(FeedMessages.CHUNK, sender::chunk);
+        calls.serve(FeedMessages.SETTLED, (from, request) -> {
+            boolean isSettled =
+                    applied.getAsLong() >= Fields.read(request, DataInputStream::readLong) && backfill.isSettled();
+            return CompletableFuture.completedStage(Fields.write(out -> out.writeBoolean(isSettled)));
+        });
+    }
+
+    Backfill backfill() {
+        return backfill;
+    }
+
+    /** As {@link Feed#isSettledAt}. */
+    CompletionStage<Boolean> isSettledAt(NodeId member, long index) {
+        return calls.call(
+                        member,
+                        FeedMessages.SETTLED,
+                        Fields.write(out -> out.writeLong(index)),
+                        Backfill.ANSWER_TIMEOUT)
+                .thenApply(answer -> Fields.read(answer, DataInputStream::readBoolean))
+                // A member without a feed on disk does not serve the topic.
+                .exceptionally(failure -> PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid);
+    }
+}
