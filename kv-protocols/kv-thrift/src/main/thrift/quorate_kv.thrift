@@ -326,6 +326,30 @@ struct RunningOperation {
   4: i64 ticks
 }
 
+struct FeedReaderLag {
+  // "local", or the user and the address of a remote reader.
+  1: string name
+  // The positions that the replica has applied, and not yet handed to the reader.
+  2: i64 lag
+}
+
+// How far back the feed of an application's replica reaches, and who reads it.
+struct FeedReach {
+  // The position after which the replica holds every event.
+  1: i64 oldest
+  // The age of the oldest of those events on the disk; absent if none is there.
+  2: optional i64 age_millis
+  3: i64 disk_bytes
+  // Whether the replica is getting events that it lacks from its peers.
+  4: bool fetching
+  // How often the feed's disk has failed, or was found damaged, since the replica's start.
+  5: i64 failures
+  // Why new events do not reach the disk; empty if they do.
+  6: string problem
+  // The connected readers, those that lag most first.
+  7: list<FeedReaderLag> readers
+}
+
 // The commands that an application's replica could not apply.
 struct FailedCommandStatus {
   // The position of the failed command at which the replica waits for its peers; 0 if there is none.
@@ -611,6 +635,8 @@ struct StatusReply {
   // Whether the transport between the nodes uses TLS; during a change of the transport, whether both
   // ports do. Absent from a standalone node, and from nodes up to 0.6.0.
   200: optional bool transport_tls
+  // Present only if an application's replica has a feed, in releases after 0.6.0.
+  210: optional FeedReach feed
 }
 
 struct SetFaultRequest {

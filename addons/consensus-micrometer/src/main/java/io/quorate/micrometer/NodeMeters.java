@@ -35,6 +35,7 @@ final class NodeMeters {
         failedCommands = new FailedCommandMeters(meters, () -> sampler.sample().rejections());
         bindStatus();
         fixed.addAll(new BackupMeters(meters, () -> sampler.sample().backups()).bind());
+        fixed.addAll(new FeedMeters(meters, () -> sampler.sample().feeds()).bind());
         NodeSampler.COUNTERS.forEach(this::bindCounter);
         update(sampler.sample());
     }

@@ -6,6 +6,7 @@ import io.quorate.api.BackupStatus;
 import io.quorate.api.Concern;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.FailedCommands;
+import io.quorate.api.FeedStatus;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Replica;
@@ -53,6 +54,7 @@ final class NodeSampler {
             Map<String, Long> counters,
             Map<String, Long> concernsByKind,
             List<BackupStatus> backups,
+            List<FeedStatus> feeds,
             int waiting,
             Rejections rejections) {}
 
@@ -111,6 +113,9 @@ final class NodeSampler {
                 ConcernMeters.countByKind(concerns),
                 replicas.stream()
                         .flatMap(replica -> replica.admin().backupStatus().stream())
+                        .toList(),
+                replicas.stream()
+                        .flatMap(replica -> replica.admin().feedStatus().stream())
                         .toList(),
                 waiting,
                 rejections);

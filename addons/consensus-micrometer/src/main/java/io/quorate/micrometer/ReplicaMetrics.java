@@ -1,5 +1,6 @@
 package io.quorate.micrometer;
 
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
@@ -45,6 +46,10 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
         MeterFactory factory = new MeterFactory(registry, "quorate.", tags);
         ConcernMeters concerns = new ConcernMeters(factory, () -> ConcernMeters.countByKind(replica.concerns()));
         FailedCommandMeters failed = FailedCommandMeters.ofReplica(factory, replica.admin());
+        List<Meter> feed = new FeedMeters(
+                        factory, () -> replica.admin().feedStatus().stream().toList())
+                .bind();
+        closers.add(() -> feed.forEach(registry::remove));
         closers.add(failed::close);
         closers.add(meters::close);
         closers.add(concerns::close);

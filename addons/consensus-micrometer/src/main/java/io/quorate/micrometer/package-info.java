@@ -6,6 +6,7 @@
  *   <li>The meters of any replica, also the server's: {@link ReplicaMeters}, with values from a {@link MeterSource};
  *       {@code LinkMeters}, {@code BackupMeters}, {@code ConcernMeters}. {@code CounterDescriptions} describes an
  *       engine's counters.
+ *   <li>The feed of a replica, or those of a node: {@code FeedMeters}.
  *   <li>The meters of a node: {@code NodeMeters}, with values from the {@code NodeSampler}.
  *   <li>Registering them: {@code MeterFactory}, {@code KeyedMeters}.
  * </ul>

@@ -8,6 +8,8 @@ import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientException;
+import io.quorate.kv.client.LongOperations;
+import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.group.ContactWatch;
 import java.time.Duration;
 import java.util.Optional;
@@ -49,9 +51,56 @@ final class LearnerWait {
     void await(KvAdmin admin, NodeId node, String consequence, Runnable requireRunning) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
         ClusterMembers members = admin.members();
-        if (hasCaughtUp(members, node)) {
+        if (!hasCaughtUp(members, node)) {
+            members = awaitLog(admin, node, deadline, consequence, requireRunning, members);
+        }
+        if (members.membership().learners().contains(node)) {
+            awaitFeed(node, members.decided(), deadline, consequence);
+        }
+    }
+
+    /** An application's learner takes the place of a voter only with the feed that its peers have. */
+    private void awaitFeed(NodeId node, long position, Deadline deadline, String consequence)
+            throws InterruptedException {
+        command.endpoints().restartTimeout();
+        ClusterCommand.Answer relay = command.firstAnswer()
+                .filter(answer -> answer.status().hasFeed())
+                .orElse(null);
+        if (relay == null) {
             return;
         }
+        NodeRoute route = NodeRoute.to(relay.endpoint()).toMember(relay.status(), node, "");
+        for (boolean isFirst = true; !hasFeed(route, position); isFirst = false) {
+            if (isFirst) {
+                command.err().println("waiting for node " + node + " to fetch the feed");
+            }
+            if (!deadline.pause(PAUSE_MILLIS)) {
+                throw new IllegalStateException("node %s has not fetched the feed in %s s; %s"
+                        .formatted(node, timeout.toSeconds(), consequence));
+            }
+        }
+        command.endpoints().restartTimeout();
+    }
+
+    private boolean hasFeed(NodeRoute route, long position) {
+        try (KvAdmin learner = KvAdmin.create(route.in(command.endpoints().configAfresh()))) {
+            StatusReply status = learner.longOperations(
+                            route.endpoint(), new LongOperations.Patience(SLOW_ANSWER_TIMEOUT, (at, operation) -> {}))
+                    .status();
+            return !status.hasFeed()
+                    || (status.getApplied() >= position && !status.getFeed().getFetching());
+        }
+    }
+
+    private ClusterMembers awaitLog(
+            KvAdmin admin,
+            NodeId node,
+            Deadline deadline,
+            String consequence,
+            Runnable requireRunning,
+            ClusterMembers first)
+            throws InterruptedException {
+        ClusterMembers members = first;
         ProgressLine progress = new ProgressLine(command.err(), "positions");
         do {
             requireRunning.run();
@@ -66,6 +115,7 @@ final class LearnerWait {
             members = admin.members();
         } while (!hasCaughtUp(members, node));
         progress.end(matched(members, node), members.decided());
+        return members;
     }
 
     private boolean hasCaughtUp(ClusterMembers members, NodeId node) {

@@ -182,6 +182,7 @@ final class StatusText {
                 .max(Comparator.naturalOrder())
                 .ifPresent(version -> out.println("commands have required app version " + version));
         BackupText.lines(replies.values()).forEach(out::println);
+        FeedText.lines(replies.values()).forEach(out::println);
         printFrontEnds(out);
     }
 

@@ -4,8 +4,8 @@
  * <p>Begin at {@link ClusterCommandGroup} and {@code ClusterCommand}, or at {@link StatusCommand}.
  *
  * <ul>
- *   <li>Status: {@code StatusRound} collects the {@link NodeReplies}, and {@code StatusText} and {@code LinkTable}
- *       print them. {@link TopCommand} prints the tables of {@code TopText}.
+ *   <li>Status: {@code StatusRound} collects the {@link NodeReplies}, and {@code StatusText}, {@code FeedText} and
+ *       {@code LinkTable} print them. {@link TopCommand} prints the tables of {@code TopText}.
  *   <li>Members: {@code MemberChangeCommand}, {@code ClusterAddCommand}, {@code ClusterReplaceCommand},
  *       {@code ClusterResizeCommand}, {@code LearnerWait}. {@code ManagedNodes} starts and stops those of a local
  *       cluster.

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.BackupProgress;
 import io.quorate.kv.v1.FailedCommandStatus;
+import io.quorate.kv.v1.FeedReach;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
@@ -92,6 +93,9 @@ public final class StatusJson {
         if (reply.hasFailedCommands()) {
             object.put("failedCommands", failedCommands(reply.getFailedCommands()));
         }
+        if (reply.hasFeed()) {
+            object.put("feed", feed(reply.getFeed()));
+        }
         if (reply.hasGroup()) {
             object.put("group", reply.getGroup());
         }
@@ -117,6 +121,22 @@ public final class StatusJson {
                 .put("spoolBytes", backup.getSpoolBytes())
                 .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
                 .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
+    }
+
+    private static Json feed(FeedReach feed) {
+        return new Json()
+                .put("oldest", feed.getOldest())
+                .put("ageMillis", orNull(feed.hasAgeMillis(), feed.getAgeMillis()))
+                .put("diskBytes", feed.getDiskBytes())
+                .put("fetching", feed.getFetching())
+                .put("failures", feed.getFailures())
+                .put("problem", feed.getProblem().isEmpty() ? null : feed.getProblem())
+                .put(
+                        "readers",
+                        feed.getReadersList().stream()
+                                .map(reader ->
+                                        new Json().put("name", reader.getName()).put("lag", reader.getLag()))
+                                .toList());
     }
 
     private static Json failedCommands(FailedCommandStatus failed) {

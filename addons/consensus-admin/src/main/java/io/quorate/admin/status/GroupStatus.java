@@ -3,6 +3,7 @@ package io.quorate.admin.status;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.FailedCommands;
+import io.quorate.api.FeedStatus;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -11,6 +12,7 @@ import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.FailedCommandStatus;
+import io.quorate.kv.v1.FeedReach;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
@@ -71,6 +73,7 @@ public final class GroupStatus {
         replica.failure().ifPresent(failure -> addFailure(status, failure));
         addVersions(status, replica.versions());
         addFailedCommands(status, replica.admin().failedCommands());
+        replica.admin().feedStatus().ifPresent(feed -> addFeed(status, feed));
         replica.history().id().ifPresent(status::setHistory);
         replica.transportChange().ifPresent(change -> StatusNotes.transportChange(status, change));
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
@@ -88,6 +91,19 @@ public final class GroupStatus {
         status.setApplicationVersionInUse(versions.inUse());
         for (MemberStatus.Builder each : status.getMembersBuilderList()) {
             each.setApplicationVersion(versions.members().getOrDefault(NodeId.of(each.getNode()), 0));
+        }
+    }
+
+    private static void addFeed(StatusReply.Builder status, FeedStatus feed) {
+        FeedReach.Builder fields = status.getFeedBuilder()
+                .setOldest(feed.oldest())
+                .setDiskBytes(feed.diskBytes())
+                .setFetching(feed.isFetching())
+                .setFailures(feed.failures())
+                .setProblem(feed.problem().orElse(""));
+        feed.age().ifPresent(age -> fields.setAgeMillis(age.toMillis()));
+        for (FeedStatus.Reader reader : feed.readers()) {
+            fields.addReadersBuilder().setName(reader.name()).setLag(reader.lag());
         }
     }
 
