@@ -2,11 +2,10 @@ package com.example.orders;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.example.orders.Command.Delivered;
-import com.example.orders.Command.Order;
+import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedFollower;
+import io.quorate.api.FeedPlace;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Position;
@@ -21,10 +20,10 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,18 +38,16 @@ class OrdersTest {
         StateMachineCheck.of(Orders::new, OrdersTest::draw).check(1, 1);
     }
 
-    private static Command draw(Random random) {
-        return random.nextInt(4) == 0
-                ? new Delivered(random.nextInt(100))
-                : new Order("item " + random.nextInt(5));
+    private static Order draw(Random random) {
+        return new Order("item " + random.nextInt(5));
     }
 
     @Test
     void anotherReplicaShowsACallersOwnOrder() throws Exception {
         List<Member> members = Member.voters(freeAddress(), freeAddress());
         Orders orders = new Orders();
-        try (TypedReplica<Command, Long> first = start(1, members, new Orders());
-                TypedReplica<Command, Long> second = start(2, members, orders)) {
+        try (TypedReplica<Order, Long> first = start(1, members, new Orders());
+                TypedReplica<Order, Long> second = start(2, members, orders)) {
             Positioned<Long> ordered = join(first.submitWithPosition(new Order("tea")));
             String cookie = ordered.position().toString();
 
@@ -62,40 +59,63 @@ class OrdersTest {
     }
 
     @Test
-    void theCopyAndTheWarehouseMissNothingAfterARestart() throws Exception {
-        List<Member> members = Member.voters(freeAddress());
-        Map<Long, String> warehouse = new TreeMap<>();
-        Orders before = new Orders();
-        try (TypedReplica<Command, Long> replica = start(1, members, before)) {
+    void aReaderThatBeginsNowGetsTheLaterOrders() throws Exception {
+        try (TypedReplica<Order, Long> replica =
+                start(1, Member.voters(freeAddress()), new Orders())) {
+            join(replica.submit(new Order("coffee")));
+            List<String> items = new CopyOnWriteArrayList<>();
+
+            FeedFollower follower =
+                    replica.follow(
+                            FeedPlace.NOW,
+                            event -> {
+                                if (event instanceof FeedEvent.Command<Order, Long> ordered) {
+                                    items.add(ordered.command().item());
+                                }
+                            });
+
+            join(follower.started());
             join(replica.submit(new Order("tea")));
-            Relay failing = new Relay(replica, before, (number, item) -> Integer.parseInt(item));
-            assertThrows(NumberFormatException.class, failing::deliverSome);
+            await(follower, () -> !items.isEmpty());
+            assertEquals(List.of("tea"), items);
+        }
+    }
+
+    @Test
+    void theWarehouseAndTheCopyMissNothingAfterARestart() throws Exception {
+        List<Member> members = Member.voters(freeAddress());
+        Warehouse warehouse = new Warehouse();
+        try (TypedReplica<Order, Long> replica = start(1, members, new Orders())) {
+            try (FeedFollower shipping = warehouse.follow(replica)) {
+                join(replica.submit(new Order("tea")));
+                await(shipping, () -> warehouse.shipped.size() == 1);
+            }
+            join(replica.submit(new Order("coffee")));
             join(replica.replica().admin().snapshot());
         }
 
         Orders orders = new Orders();
-        try (TypedReplica<Command, Long> replica = start(1, members, orders)) {
-            Totals totals = new Totals(replica, orders);
-            totals.follow();
-            awaitTea(totals, 1);
+        Totals totals = new Totals();
+        try (TypedReplica<Order, Long> replica = start(1, members, orders);
+                FeedFollower shipping = warehouse.follow(replica);
+                FeedFollower copying = totals.follow(replica, orders)) {
             join(replica.submit(new Order("tea")));
-            awaitTea(totals, 2);
 
-            Relay relay = new Relay(replica, orders, warehouse::putIfAbsent);
-            assertTrue(relay.deliverSome());
-            assertFalse(relay.deliverSome());
-            assertEquals(Map.of(1L, "tea", 2L, "tea"), warehouse);
+            await(copying, () -> totals.of("tea") == 2);
+            await(shipping, () -> warehouse.shipped.size() >= 3);
+            assertEquals(List.of("1: tea", "2: coffee", "3: tea"), warehouse.shipped);
         }
     }
 
-    private static void awaitTea(Totals totals, long count) throws InterruptedException {
-        while (totals.of("tea") != count) {
-            assertFalse(totals.stopped.isDone());
+    private static void await(FeedFollower follower, BooleanSupplier condition)
+            throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            assertFalse(follower.ended().toCompletableFuture().isDone());
             Thread.sleep(10);
         }
     }
 
-    private TypedReplica<Command, Long> start(int id, List<Member> members, Orders orders) {
+    private TypedReplica<Order, Long> start(int id, List<Member> members, Orders orders) {
         return Replica.builder(NodeId.of(id), members, folder.resolve("node-" + id), orders)
                 .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                 .start()

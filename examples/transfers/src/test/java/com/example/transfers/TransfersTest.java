@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.quorate.api.Codec;
+import io.quorate.api.FeedFollower;
 import io.quorate.api.Member;
 import io.quorate.api.Position;
 import io.quorate.api.Replica;
@@ -50,9 +51,15 @@ class TransfersTest {
     @Test
     void theFileHasEachTransferOnceThroughRestarts() throws Exception {
         Path file = folder.resolve("transfers.txt");
-        Teller.main(new String[] {ports.get(0), "ann", "bob", "30"});
         try (RemoteClient client = RemoteClient.builder(ports).connect()) {
             RemoteGroup<Transfer, Long> bank = client.typed(Transfer.CODEC, Codec.LONG);
+            try (FeedFollower first = TransferCopy.follow(bank, file)) {
+                while (Files.size(file) == 0) {
+                    assertFalse(first.ended().toCompletableFuture().isDone());
+                    Thread.sleep(10);
+                }
+            }
+            Teller.main(new String[] {ports.get(0), "ann", "bob", "30"});
             awaitCopy(bank, file, List.of("ann bob 30"));
         }
         Files.writeString(file, "a line that was cut sh", StandardOpenOption.APPEND);
@@ -74,11 +81,11 @@ class TransfersTest {
 
     private static void awaitCopy(
             RemoteGroup<Transfer, Long> bank, Path file, List<String> expected) throws Exception {
-        TransferCopy copy = new TransferCopy(bank, file);
-        copy.follow();
-        while (transfersIn(file).size() < expected.size()) {
-            assertFalse(copy.stopped.isDone());
-            Thread.sleep(10);
+        try (FeedFollower copy = TransferCopy.follow(bank, file)) {
+            while (transfersIn(file).size() < expected.size()) {
+                assertFalse(copy.ended().toCompletableFuture().isDone());
+                Thread.sleep(10);
+            }
         }
         assertEquals(expected, transfersIn(file));
     }
