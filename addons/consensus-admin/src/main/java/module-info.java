@@ -29,6 +29,8 @@ module io.quorate.admin {
     opens io.quorate.admin.service;
     opens io.quorate.admin.status;
 
+    uses io.quorate.support.observe.MetricsPageProvider;
+
     provides io.quorate.runtime.replica.AdminPortProvider with
             io.quorate.admin.port.GrpcAdminPortProvider,
             io.quorate.admin.port.GrpcClientPortProvider;

@@ -36,6 +36,7 @@ module io.quorate.support {
             io.quorate.kv.thrift,
             io.quorate.mock,
             io.quorate.paxos,
+            io.quorate.prometheus,
             io.quorate.raft,
             io.quorate.runtime,
             io.quorate.simulator,
@@ -54,6 +55,13 @@ module io.quorate.support {
             io.quorate.kv.thrift,
             io.quorate.transport.grpc,
             io.quorate.transport.net;
+    exports io.quorate.support.observe to
+            io.quorate.admin,
+            io.quorate.client,
+            io.quorate.micrometer,
+            io.quorate.opentelemetry,
+            io.quorate.prometheus,
+            io.quorate.runtime;
     exports io.quorate.support.session to
             io.quorate.admin,
             io.quorate.admin.protocol,
@@ -61,6 +69,7 @@ module io.quorate.support {
             io.quorate.client,
             io.quorate.kv,
             io.quorate.kv.client,
+            io.quorate.micrometer,
             io.quorate.runtime,
             io.quorate.testgroup;
     exports io.quorate.support.tls to
@@ -77,6 +86,7 @@ module io.quorate.support {
     // For Quorate's jars that are no modules, such as the server. Only at run time.
     opens io.quorate.support;
     opens io.quorate.support.net;
+    opens io.quorate.support.observe;
     opens io.quorate.support.session;
     opens io.quorate.support.tls;
 }

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -125,15 +127,19 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
     @Override
     public final List<Bytes> apply(List<Decision> decisions) {
-        return applyUntilResultsReach(Long.MAX_VALUE, decisions);
+        return applyUntilResultsReach(Long.MAX_VALUE, decisions, null);
     }
 
     /**
      * As {@link #apply}, but only up to the decision with which the results reach a size. Internal.
      *
+     * @param around runs the code of each command; null if nobody observes it
      * @hidden
      */
-    public final List<Bytes> applyUntilResultsReach(long bytesMax, List<Decision> decisions) {
+    public final List<Bytes> applyUntilResultsReach(
+            long bytesMax,
+            List<Decision> decisions,
+            @Nullable BiFunction<Decision, Function<Decision, Bytes>, Bytes> around) {
         lock.lock();
         try {
             beginChange();
@@ -141,7 +147,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             long bytes = 0;
             for (Decision decision : decisions) {
                 CommandBoundary.reach();
-                encoded.add(resultOf(decision));
+                encoded.add(around == null ? resultOf(decision) : around.apply(decision, this::resultOf));
                 lastApplied = decision.position();
                 bytes += encoded.getLast().size();
                 if (bytes >= bytesMax) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that keep engines, transports, stores and the server from knowing each other. */
 class ArchitectureTest {
-    private static final long API_LINES_MAX = 10_750;
+    private static final long API_LINES_MAX = 10_753;
 
     private static final Map<String, Path> MODULES = Checkout.modules();
 
@@ -161,6 +161,8 @@ class ArchitectureTest {
                         "io.quorate.codec..",
                         "io.quorate.config..",
                         "io.quorate.micrometer..",
+                        "io.quorate.opentelemetry..",
+                        "io.quorate.prometheus..",
                         "io.quorate.spring.."),
                 matching(".*CompletableFuture#(orTimeout|completeOnTimeout|delayedExecutor)"));
     }
@@ -384,6 +386,8 @@ class ArchitectureTest {
         onlyIn("jakarta.inject..", "io.quorate.server..");
         onlyIn("org.springframework..", "io.quorate.spring..");
         onlyIn("org.rocksdb..", "io.quorate.kv.rocksdb..", "io.quorate.store.rocksdb");
+        onlyIn("io.opentelemetry..", "io.quorate.opentelemetry", "io.quorate.spring");
+        forbid(name -> true, in("io.opentelemetry.sdk.."));
         onlyIn("org.sqlite..", "io.quorate.store.sqlite");
         onlyIn("org.apache.thrift..", "io.quorate.transport.thrift..", "io.quorate.kv.thrift..");
         onlyIn(

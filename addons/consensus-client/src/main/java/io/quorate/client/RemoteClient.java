@@ -4,6 +4,7 @@ import io.quorate.api.Codec;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.Groups;
 import io.quorate.support.TimedJoin;
+import io.quorate.support.observe.Observers;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -33,6 +34,7 @@ public final class RemoteClient implements AutoCloseable {
     private final ClientHost host;
     private final Groups groups;
     private final OpenCalls calls;
+    private final Observers observers = new Observers(Observers.NONE, Observers.NONE);
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     RemoteClient(ClientHost host, List<String> endpoints, String cluster, Duration timeout, OpenCalls calls) {
@@ -76,7 +78,18 @@ public final class RemoteClient implements AutoCloseable {
     }
 
     private <C, R> RemoteGroup<C, R> typed(OptionalInt group, Codec<C> commands, Codec<R> results) {
-        return new RemoteGroup<>(host, () -> groups.get(group), calls, commands, results);
+        return new RemoteGroup<>(host, () -> groups.get(group), calls, observers, commands, results);
+    }
+
+    /**
+     * Those who time and trace this client's calls. Internal.
+     *
+     * @hidden
+     */
+    // Only Quorate's own modules call it.
+    @SuppressWarnings("exports")
+    public Observers observers() {
+        return observers;
     }
 
     /**

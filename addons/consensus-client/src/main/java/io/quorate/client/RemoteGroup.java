@@ -21,6 +21,8 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.support.TypedFeed;
+import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.Observers;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,10 +50,18 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
     private final Supplier<GroupClient> group;
 
     private final OpenCalls calls;
+    private final Observers observers;
     private final Codec<C> commands;
     private final Codec<R> results;
 
-    RemoteGroup(ClientHost host, Supplier<GroupClient> group, OpenCalls calls, Codec<C> commands, Codec<R> results) {
+    RemoteGroup(
+            ClientHost host,
+            Supplier<GroupClient> group,
+            OpenCalls calls,
+            Observers observers,
+            Codec<C> commands,
+            Codec<R> results) {
+        this.observers = observers;
         this.host = host;
         this.group = group;
         this.calls = calls;
@@ -82,14 +92,21 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
     private <T> CompletionStage<T> submitOnce(String key, C command, Function<SubmitReply, T> decode) {
         int size = Bytes.utf8(key).size();
         return size == 0 || size > SubmitLimits.KEY_BYTES_MAX
-                ? CompletableFuture.failedStage(new ConsensusError.Invalid(
-                                "an idempotency key has 1 to " + SubmitLimits.KEY_BYTES_MAX + " bytes, not " + size)
-                        .asException())
+                ? refuse(
+                        CallKind.CLIENT_SUBMIT,
+                        new ConsensusError.Invalid("an idempotency key has 1 to " + SubmitLimits.KEY_BYTES_MAX
+                                        + " bytes, not " + size)
+                                .asException())
                 : submit(key, command, decode);
     }
 
     private <T> CompletionStage<T> submit(String key, C command, Function<SubmitReply, T> decode) {
-        return send(commands, command, decode, (bytes, receiver) -> group.get().submit(key, bytes, receiver));
+        return send(
+                CallKind.CLIENT_SUBMIT,
+                commands,
+                command,
+                decode,
+                (bytes, receiver) -> group.get().submit(key, bytes, receiver));
     }
 
     private R resultOf(SubmitReply reply) {
@@ -133,7 +150,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
     private <A extends @Nullable Object, T> CompletionStage<T> ask(
             QueryRequest.Builder request, NamedQuery<A, ?> query, A argument, Function<QueryReply, T> decode) {
         request.setName(query.name());
-        return send(query.arguments(), argument, decode, (bytes, call) -> {
+        return send(CallKind.CLIENT_QUERY, query.arguments(), argument, decode, (bytes, call) -> {
             Runnable withdraw = group.get().query(request.setArgument(bytes), call);
             call.result().whenComplete((value, failure) -> withdraw.run());
         });
@@ -141,22 +158,32 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
 
     /** Encodes a value on this thread, and starts a call with it on the loop. */
     private <V extends @Nullable Object, A, T> CompletionStage<T> send(
-            Codec<V> codec, V value, Function<A, T> decode, BiConsumer<ByteString, RemoteCall<A, T>> start) {
+            CallKind kind,
+            Codec<V> codec,
+            V value,
+            Function<A, T> decode,
+            BiConsumer<ByteString, RemoteCall<A, T>> start) {
         Bytes encoded;
         try {
             encoded = Objects.requireNonNull(codec.encode(value));
         } catch (Exception e) {
-            return CompletableFuture.failedStage(new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
+            return refuse(kind, new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
         }
         ConsensusError refusal = calls.add(encoded.size());
         if (refusal != null) {
-            return CompletableFuture.failedStage(refusal.asException());
+            return refuse(kind, refusal.asException());
         }
         // Copied only now, since what is too large may not fit into the heap twice.
         ByteString bytes = GroupMessages.toMessage(encoded);
-        RemoteCall<A, T> call = new RemoteCall<>(host, calls, bytes.size(), decode, new CompletableFuture<>());
+        RemoteCall<A, T> call =
+                new RemoteCall<>(host, calls, bytes.size(), decode, new CompletableFuture<>(), observers.begin(kind));
         host.execute(() -> start.accept(bytes, call));
         return call.result();
+    }
+
+    private <T> CompletionStage<T> refuse(CallKind kind, ConsensusException refusal) {
+        observers.refuse(kind, refusal);
+        return CompletableFuture.failedStage(refusal);
     }
 
     private static <V> V answerOf(QueryReply reply, NamedQuery<?, V> query) {

@@ -13,7 +13,8 @@
  *   <li>Files: {@link SavedText} reads what people save, {@link Reloadable} reads files that change while a node runs,
  *       and a {@link DirectoryLock} keeps a second process out.
  *   <li>The subpackages: {@code session} has sessions and the group's time, {@code net} connections, {@code tls} keys
- *       and certificates, and {@code library} the check of third-party libraries.
+ *       and certificates, {@code observe} the seam for timers and traces, and {@code library} the check of third-party
+ *       libraries.
  * </ul>
  */
 @NullMarked

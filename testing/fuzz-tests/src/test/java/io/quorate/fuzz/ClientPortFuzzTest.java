@@ -10,9 +10,14 @@ class ClientPortFuzzTest extends CombinedTarget {
 
     ClientPortFuzzTest() {
         super(Map.of(
-                'b', ClientPortParsers.batches(),
-                'f', ClientPortParsers.feedRequests(),
-                'a', SessionParsers.announcements()));
+                'b',
+                ClientPortParsers.batches(),
+                'f',
+                ClientPortParsers.feedRequests(),
+                't',
+                SessionParsers.traceHeaders(),
+                'a',
+                SessionParsers.announcements()));
     }
 
     @Override

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Serves the {@link Pages} of an application's replica over HTTP. A node with many groups serves those of each group
- * below {@code /groups/N/}, and a list of the groups at {@code /}.
+ * below {@code /groups/N/}, and a list of the groups at {@code /}. Both serve one {@link MetricsPage}.
  */
 public final class ApplicationPages implements AutoCloseable {
 
@@ -40,6 +40,7 @@ public final class ApplicationPages implements AutoCloseable {
     private final GroupStatuses statuses;
     private final ApplicationPort port;
     private final Guard guard;
+    private final MetricsPage metrics;
 
     // The replacement for this deprecated API is missing in Guava 20, which an application may use.
     @SuppressWarnings("deprecation")
@@ -56,8 +57,14 @@ public final class ApplicationPages implements AutoCloseable {
      * @throws IOException if it cannot listen there
      */
     public ApplicationPages(
-            String address, Optional<SSLContext> tls, Guard guard, GroupStatuses statuses, ApplicationPort port)
+            String address,
+            Optional<SSLContext> tls,
+            Guard guard,
+            GroupStatuses statuses,
+            ApplicationPort port,
+            MetricsPage metrics)
             throws IOException {
+        this.metrics = metrics;
         this.statuses = statuses;
         this.port = port;
         this.guard = guard;
@@ -78,6 +85,9 @@ public final class ApplicationPages implements AutoCloseable {
     }
 
     private Reply answer(Request request) {
+        if (request.path().equals(MetricsPage.PATH)) {
+            return metrics.answer(request, guard);
+        }
         if (!statuses.hasManyGroups()) {
             return answer(0, request);
         }

@@ -29,6 +29,11 @@ public record Reply(int status, String contentType, Bytes body, Map<String, Stri
         return new Reply(200, "application/json; charset=utf-8", Bytes.utf8(json + "\n"));
     }
 
+    /** Metrics in the text format of Prometheus. */
+    public static Reply metrics(String text) {
+        return new Reply(200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(text));
+    }
+
     /** The reply to a caller who is unknown, or lacks a role. */
     static Reply refusal(CallFailure problem) {
         String text = String.valueOf(problem.getMessage());

@@ -2,6 +2,7 @@ package io.quorate.admin.port;
 
 import io.quorate.admin.page.ApplicationPages;
 import io.quorate.admin.page.ApplicationPort;
+import io.quorate.admin.page.MetricsPage;
 import io.quorate.admin.service.ApplicationService;
 import io.quorate.admin.status.GroupStatuses;
 import io.quorate.admin.status.NodeFacts;
@@ -14,6 +15,7 @@ import io.quorate.runtime.group.Group;
 import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.support.OpenParts;
 import io.quorate.support.ThreadSet;
+import io.quorate.support.observe.MetricsPageProvider;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 /** The open admin port of a replica or of a node with many groups, with its page. */
 final class AdminPort implements AdminPortProvider.Port {
@@ -77,26 +80,29 @@ final class AdminPort implements AdminPortProvider.Port {
 
     @Override
     public void serve(Replica replica) {
-        serve(GroupStatuses.start(replica, facts()));
+        serve(GroupStatuses.start(replica, facts()), provider -> provider.open(replica));
         onOpened(replica);
     }
 
     @Override
     public void serve(ReplicaNode node) {
-        serve(GroupStatuses.start(node, facts()));
+        serve(GroupStatuses.start(node, facts()), provider -> provider.open(node));
     }
 
     private NodeFacts facts() {
         return new NodeFacts(plan.transport(), plan.storage(), plan.folder());
     }
 
-    private void serve(GroupStatuses statuses) {
+    private void serve(GroupStatuses statuses, Function<MetricsPageProvider, MetricsPageProvider.Page> metrics) {
         ApplicationService started = parts.add(new ApplicationService(parts.add(statuses)));
-        settings.pageAddress().ifPresent(address -> parts.add(pages(address, statuses, started)));
+        settings.pageAddress()
+                .ifPresent(
+                        address -> parts.add(pages(address, statuses, started, parts.add(MetricsPage.open(metrics)))));
         service = Optional.of(started);
     }
 
-    private ApplicationPages pages(String address, GroupStatuses statuses, ApplicationService calls) {
+    private ApplicationPages pages(
+            String address, GroupStatuses statuses, ApplicationService calls, MetricsPage metrics) {
         ApplicationPort.Peers peers = (group, node, request) -> CompletableFuture.completedStage(
                         new Recipient(OptionalInt.of(group), Optional.of(node)))
                 .thenCompose(to -> calls.status(to, request, PAGE_TIMEOUT));
@@ -106,7 +112,8 @@ final class AdminPort implements AdminPortProvider.Port {
                     credentials.sslContext().filter(tls -> settings.isPageSecure()),
                     credentials.guard(),
                     statuses,
-                    new ApplicationPort(plan.address(), settings.port().tls(), peers));
+                    new ApplicationPort(plan.address(), settings.port().tls(), peers),
+                    metrics);
         } catch (IOException e) {
             throw PortServer.cannotListen("the page", address, e);
         }

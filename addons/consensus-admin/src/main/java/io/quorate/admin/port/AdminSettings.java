@@ -35,7 +35,7 @@ final class AdminSettings {
                             Setting.text(
                                     HTTP_LISTEN,
                                     "",
-                                    "The address of the cluster page, as host:port; if empty, there is none."),
+                                    "The address of the cluster page and the metrics, as host:port; if empty, there is none."),
                             Setting.bool(HTTP_TLS, false, "Serves the page over HTTPS, with the port's certificate.")))
             .toList();
 

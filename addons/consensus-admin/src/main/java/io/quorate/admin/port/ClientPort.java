@@ -11,9 +11,12 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.TlsStatus;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.support.OpenParts;
+import io.quorate.support.observe.Observers;
+import io.quorate.support.observe.PortLevels;
 import io.quorate.support.session.CallerFailure;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * The open client port of a replica or of a node with many groups. It shares no thread, connection or memory with the
@@ -39,6 +43,8 @@ final class ClientPort implements AdminPortProvider.Port {
     private final PortConnections connections;
     private final RefusalLog log = new RefusalLog();
     private final SecureRandom random = new SecureRandom();
+    private final Observers observers = new Observers(Observers.NONE, Observers.NONE);
+    private volatile IntSupplier feeds = () -> 0;
 
     /** Finds the replica for the group of a request. */
     private volatile Function<OptionalInt, Replica> replicas;
@@ -65,8 +71,10 @@ final class ClientPort implements AdminPortProvider.Port {
         GroupCalls calls = new GroupCalls(
                 (group, user) -> CallerService.of(replicas.apply(group), decoding.of(user), random::nextLong),
                 settings.resultBytesMax());
+        calls.observers().becomePartOf(observers);
         ServedCall.Port port = new ServedCall.Port(calls, credentials.guard(), log, memory, loop);
         GroupMethods methods = new GroupMethods(port, connections, settings.feedsMax());
+        feeds = methods::feedCount;
         network.scheduleWithFixedDelay(
                 methods::sendHeartbeats, ServedFeed.HEARTBEAT_SECONDS, ServedFeed.HEARTBEAT_SECONDS, TimeUnit.SECONDS);
         server.directExecutor()
@@ -96,6 +104,7 @@ final class ClientPort implements AdminPortProvider.Port {
 
     @Override
     public void serve(Replica replica) {
+        reportTo(Observers.of(replica), () -> sessionsOf(replica));
         onOpened(replica);
         replicas = group -> {
             if (group.orElse(0) != 0) {
@@ -107,11 +116,26 @@ final class ClientPort implements AdminPortProvider.Port {
 
     @Override
     public void serve(ReplicaNode node) {
+        reportTo(
+                Observers.of(node),
+                () -> node.groups().stream()
+                        .flatMap(group -> node.replica(group).stream())
+                        .mapToInt(ClientPort::sessionsOf)
+                        .sum());
         replicas = group -> {
             int number = group.orElseGet(() -> onlyGroup(node));
             Optional<Replica> open = node.replica(number);
             return open.orElseThrow(() -> unavailable("has no open group " + Integer.toUnsignedString(number)));
         };
+    }
+
+    private void reportTo(Observers served, IntSupplier sessions) {
+        observers.becomePartOf(served);
+        served.onPortOpened(new PortLevels(connections::count, sessions, feeds));
+    }
+
+    private static int sessionsOf(Replica replica) {
+        return ApplicationGroup.of(replica).sessions().callerSessionCount();
     }
 
     private int onlyGroup(ReplicaNode node) {

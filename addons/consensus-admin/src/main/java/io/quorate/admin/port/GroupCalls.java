@@ -20,6 +20,7 @@ import io.quorate.group.v1.AcknowledgeReply;
 import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
+import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedRequest;
 import io.quorate.group.v1.MembersReply;
@@ -36,6 +37,11 @@ import io.quorate.group.v1.SubmitRequest;
 import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
+import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.Observers;
+import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -45,6 +51,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the requests of {@code quorate_group.proto}, passes them to the {@link CallerService} of their group, and
@@ -62,14 +69,14 @@ final class GroupCalls {
 
     /** Serves a request. Only a query heeds its asker: all else goes on when its caller has left. */
     private interface Handler<Q> {
-        CompletionStage<? extends Message> serve(String user, Q request, Asker asker);
+        CompletionStage<? extends Message> serve(String user, Q request, Asker asker, TraceHeaders headers);
     }
 
     /** A method with one reply. */
     private record Method<Q>(Role role, Parser<Q> requests, Handler<Q> handler) {
 
-        CompletionStage<? extends Message> call(String user, ByteString request, Asker asker) {
-            return handler.serve(user, parse(requests, request), asker);
+        CompletionStage<? extends Message> call(String user, ByteString request, Asker asker, TraceHeaders headers) {
+            return handler.serve(user, parse(requests, request), asker, headers);
         }
     }
 
@@ -80,13 +87,17 @@ final class GroupCalls {
 
     private final Services services;
     private final int resultBytesMax;
+    private final Observers observers = new Observers(Observers.NONE, Observers.NONE);
     private final Map<String, Method<?>> methods = Map.of(
             "Members",
             method(Role.READ, MembersRequest.parser(), this::members),
             QUERY,
             new Method<>(Role.READ, DiscardUnknownFieldsParser.wrap(QueryRequest.parser()), this::query),
             SUBMIT,
-            method(Role.WRITE, SubmitRequest.parser(), this::submit),
+            new Method<>(
+                    Role.WRITE,
+                    DiscardUnknownFieldsParser.wrap(SubmitRequest.parser()),
+                    (user, request, asker, headers) -> submit(user, request, headers)),
             "Probe",
             method(Role.READ, ProbeRequest.parser(), this::probe),
             "Acknowledge",
@@ -107,7 +118,30 @@ final class GroupCalls {
         return new Method<>(
                 role,
                 DiscardUnknownFieldsParser.wrap(requests),
-                (user, request, asker) -> handler.apply(user, request));
+                (user, request, asker, headers) -> handler.apply(user, request));
+    }
+
+    /** Those of the port, who hear of its calls and refusals. */
+    Observers observers() {
+        return observers;
+    }
+
+    static CallKind kindOf(String method) {
+        return switch (method) {
+            case SUBMIT -> CallKind.PORT_SUBMIT;
+            case QUERY -> CallKind.PORT_QUERY;
+            default -> CallKind.PORT_OTHER;
+        };
+    }
+
+    /** The outcome of a call, by its reply or its {@link Failure}. */
+    static CallOutcome outcomeOf(Message reply) {
+        return switch (reply) {
+            case Failure failure -> CallOutcome.of(CallerFailure.Code.valueOf(failure.getCode()));
+            case SubmitReply done when done.getResult().hasThrown() -> CallOutcome.REJECTED;
+            case QueryReply done when done.getResult().hasThrown() -> CallOutcome.REJECTED;
+            default -> CallOutcome.OK;
+        };
     }
 
     /** The methods with one reply. */
@@ -119,8 +153,10 @@ final class GroupCalls {
         return find(method).role;
     }
 
-    CompletionStage<? extends Message> call(String method, String user, ByteString request, Asker asker) {
-        return find(method).call(user, request, asker);
+    /** @param headers the trace that counts if the request has none */
+    CompletionStage<? extends Message> call(
+            String method, String user, ByteString request, Asker asker, TraceHeaders headers) {
+        return find(method).call(user, request, asker, headers);
     }
 
     private Method<?> find(String name) {
@@ -147,16 +183,24 @@ final class GroupCalls {
         return reply.build();
     }
 
-    private CompletionStage<SubmitReply> submit(String user, SubmitRequest request) {
+    private CompletionStage<SubmitReply> submit(String user, SubmitRequest request, TraceHeaders headers) {
+        CallerService service = service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
+        ObservedCall observed = trace(
+                service,
+                CallKind.PORT_SUBMIT,
+                headers,
+                request.getTraceparent(),
+                request.getTracestate(),
+                request.getBaggage());
         CallerCommand command = new CallerCommand(
                 GroupMessages.bytesOf(request.getCommand()),
                 request.getKey(),
                 request.getSession(),
                 request.getSequence(),
                 request.getAcknowledged(),
-                request.getOrdered());
-        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
-                .submit(user, command)
+                request.getOrdered(),
+                observed);
+        return ending(observed, service.submit(user, command))
                 .thenApply(done -> SubmitReply.newBuilder()
                         .setPosition(done.position().toString())
                         .setResult(resultOf(done.value()))
@@ -188,17 +232,55 @@ final class GroupCalls {
                 .thenApply(closed -> CloseSessionReply.getDefaultInstance());
     }
 
-    private CompletionStage<QueryReply> query(String user, QueryRequest request, Asker asker) {
+    private CompletionStage<QueryReply> query(String user, QueryRequest request, Asker asker, TraceHeaders headers) {
         CallerService service = service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
         String name = request.getName();
         Bytes argument = GroupMessages.bytesOf(request.getArgument());
-        CompletionStage<Positioned<EncodedResult>> read = request.hasAtLeast()
-                ? service.queryAt(name, argument, checked(() -> Position.parse(request.getAtLeast())), asker)
-                : service.query(name, argument, checked(() -> modeOf(request)), asker);
-        return read.thenApply(done -> QueryReply.newBuilder()
-                .setPosition(done.position().toString())
-                .setResult(resultOf(done.value()))
-                .build());
+        Position at = request.hasAtLeast() ? checked(() -> Position.parse(request.getAtLeast())) : null;
+        ReadMode mode = checked(() -> modeOf(request));
+        ObservedCall observed = trace(
+                service,
+                CallKind.PORT_QUERY,
+                headers,
+                request.getTraceparent(),
+                request.getTracestate(),
+                request.getBaggage());
+        CompletionStage<Positioned<EncodedResult>> read = at == null
+                ? service.query(name, argument, mode, asker.observedAs(observed))
+                : service.queryAt(name, argument, at, asker.observedAs(observed));
+        return ending(observed, read)
+                .thenApply(done -> QueryReply.newBuilder()
+                        .setPosition(done.position().toString())
+                        .setResult(resultOf(done.value()))
+                        .build());
+    }
+
+    /** Begins the span of a request; null if it is not traced. The request's own fields come before gRPC's headers. */
+    private static @Nullable ObservedCall trace(
+            CallerService service,
+            CallKind kind,
+            TraceHeaders headers,
+            ByteString parent,
+            ByteString state,
+            ByteString baggage) {
+        if (!service.observers().isTraced()) {
+            return null;
+        }
+        return service.observers()
+                .join(
+                        kind,
+                        parent.isEmpty() && baggage.isEmpty()
+                                ? headers
+                                : new TraceHeaders(textOf(parent), textOf(state), textOf(baggage)));
+    }
+
+    /** A header that is too long is not even copied. */
+    private static String textOf(ByteString header) {
+        return header.size() > TraceHeaders.LENGTH_MAX ? "" : header.toStringUtf8();
+    }
+
+    private static <T> CompletionStage<T> ending(@Nullable ObservedCall observed, CompletionStage<T> answer) {
+        return observed == null ? answer : observed.endWith(answer);
     }
 
     private static ReadMode modeOf(QueryRequest request) {

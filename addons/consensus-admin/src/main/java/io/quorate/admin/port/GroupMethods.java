@@ -50,6 +50,7 @@ final class GroupMethods extends HandlerRegistry {
     private final PortConnections connections;
     private final ServedFeed.Feeds feeds;
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private volatile int feedCount;
 
     GroupMethods(ServedCall.Port port, PortConnections connections, int feedsMax) {
         this.connections = connections;
@@ -77,6 +78,12 @@ final class GroupMethods extends HandlerRegistry {
     /** For the event loop. */
     void sendHeartbeats() {
         List.copyOf(feeds.open()).forEach(ServedFeed::sendHeartbeat);
+        feedCount = feeds.open().size();
+    }
+
+    /** The number of open feeds at the last heartbeat. Any thread may call this. */
+    int feedCount() {
+        return feedCount;
     }
 
     private void add(

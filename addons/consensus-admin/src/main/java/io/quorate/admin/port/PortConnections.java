@@ -113,6 +113,10 @@ final class PortConnections extends ChannelInboundHandlerAdapter {
         return true;
     }
 
+    synchronized int count() {
+        return open.size();
+    }
+
     int allowedMax() {
         return allowedMax;
     }

@@ -18,6 +18,7 @@ import io.quorate.api.EncodedResult;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.Failure;
 import io.quorate.runtime.caller.Asker;
+import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.CallerFailure;
 import java.io.IOException;
 import java.util.Map;
@@ -127,12 +128,13 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
      * @param receiver gets the reply on any thread, once it is counted as {@link #unread}
      */
     final void run(long id, String method, ByteString request, Function<Role, String> users, Consumer<Reply> receiver) {
+        Consumer<Reply> timed = port.calls.observers().isTimed() ? timing(method, receiver) : receiver;
         long bytes = (long) REQUEST_BYTES + request.size();
         if (!running.tryAdd(bytes)) {
-            receiver.accept(failed(id, port.memory.overloaded()));
+            timed.accept(failed(id, port.memory.overloaded()));
             return;
         }
-        Running started = new Running(id, method, bytes, receiver);
+        Running started = new Running(id, method, bytes, timed);
         if (started.isQuery) {
             queries.put(id, started);
         }
@@ -142,11 +144,30 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
                             method,
                             users.apply(port.calls.roleOf(method)),
                             request,
-                            new Asker(started.departure, started::keep))
+                            new Asker(started.departure, started::keep, null),
+                            traceHeaders())
                     .whenComplete(started::end);
         } catch (RuntimeException e) {
             started.end(null, e);
         }
+    }
+
+    private Consumer<Reply> timing(String method, Consumer<Reply> receiver) {
+        long startNanos = System.nanoTime();
+        return reply -> {
+            port.calls
+                    .observers()
+                    .onCall(
+                            GroupCalls.kindOf(method),
+                            GroupCalls.outcomeOf(reply.body),
+                            System.nanoTime() - startNanos);
+            receiver.accept(reply);
+        };
+    }
+
+    /** The trace in gRPC's headers, if that belongs to the request. */
+    TraceHeaders traceHeaders() {
+        return TraceHeaders.NONE;
     }
 
     /** Drops a query, unless it has begun. It is answered in either case. */
@@ -222,6 +243,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
     }
 
     final Reply failed(long id, CallerFailure failure) {
+        countIfRefusal(failure);
         Reply reply = new Reply(id, GroupMessages.toMessage(failure));
         unread.add(reply.heapBytes());
         return reply;
@@ -235,7 +257,16 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
         end(Status.OK, new Metadata());
     }
 
+    private void countIfRefusal(CallerFailure failure) {
+        if (!failure.isOutcomeUnknown()) {
+            port.calls.observers().onRefusal(failure.code());
+        }
+    }
+
     final void fail(CallerFailure failure) {
+        if (!hasEnded) {
+            countIfRefusal(failure);
+        }
         fail(GroupMessages.toMessage(failure));
     }
 

@@ -20,6 +20,7 @@ import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -257,6 +258,10 @@ class ApplicationPagesTest {
                                 .statusCode())
                         .isEqualTo(200);
             }
+            assertThat(application.get(1, "/metrics").statusCode()).isEqualTo(401);
+            HttpResponse<String> metrics = application.get(1, "/metrics", "Authorization", "Bearer " + token);
+            assertThat(metrics.statusCode()).isEqualTo(404);
+            assertThat(metrics.body()).contains("io.quorate:consensus-prometheus");
             assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
 
             ApplicationGroup.of(replica).sessions().fail(new ConsensusError.StorageFailed("a secret"));

@@ -96,7 +96,7 @@ final class ShownApplication implements AutoCloseable {
         ApplicationPort port = new ApplicationPort("localhost:720" + node, Optional.empty(), this::status);
         addresses.put(
                 node,
-                open.add(new ApplicationPages("localhost:0", Optional.empty(), guard, status, port))
+                open.add(new ApplicationPages("localhost:0", Optional.empty(), guard, status, port, MetricsPage.ABSENT))
                         .address());
     }
 

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.TraceHeaders;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class Command {
     private boolean mayHaveRun;
 
     private boolean isFinished;
+    private boolean wasSent;
 
     Command(String key, ByteString bytes, long deadlineNanos, Receiver<SubmitReply> receiver) {
         this.key = key;
@@ -54,7 +57,18 @@ final class Command {
         return attempt != null;
     }
 
-    void onSent(CompletableFuture<SubmitReply> sent) {
+    /** What the replica needs to continue the command's trace. */
+    TraceHeaders traceHeaders() {
+        ObservedCall observed = receiver.observed();
+        return observed == null ? TraceHeaders.NONE : observed.headers();
+    }
+
+    void onSent(CompletableFuture<SubmitReply> sent, String endpoint) {
+        ObservedCall observed = receiver.observed();
+        if (wasSent && observed != null) {
+            observed.onRetry(endpoint);
+        }
+        wasSent = true;
         attempt = sent;
     }
 

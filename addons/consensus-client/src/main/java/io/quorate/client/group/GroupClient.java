@@ -10,6 +10,8 @@ import io.quorate.group.v1.FeedRequest;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.TraceHeaders;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -109,8 +111,11 @@ public final class GroupClient {
         if (isLinearizable) {
             discovery.onUse();
         }
-        CompletableFuture<QueryReply> asked =
-                (isLinearizable ? atLeader : nearby).call(PortMethod.QUERY, request.build());
+        PortCalls calls = isLinearizable ? atLeader : nearby;
+        ObservedCall observed = receiver.observed();
+        CompletableFuture<QueryReply> asked = observed == null
+                ? calls.call(PortMethod.QUERY, request.build())
+                : calls.call(PortMethod.QUERY, traced(request, observed.headers()), observed);
         asked.whenComplete((reply, failure) -> {
             if (failure == null) {
                 receiver.onReply(reply);
@@ -124,6 +129,13 @@ public final class GroupClient {
                 host.execute(() -> asked.completeExceptionally(new ConsensusError.Closed().asException()));
             }
         };
+    }
+
+    private static QueryRequest traced(QueryRequest.Builder request, TraceHeaders headers) {
+        return request.setTraceparent(ByteString.copyFromUtf8(headers.traceparent()))
+                .setTracestate(ByteString.copyFromUtf8(headers.tracestate()))
+                .setBaggage(ByteString.copyFromUtf8(headers.baggage()))
+                .build();
     }
 
     /** Follows the feed after a place. It begins once the members are known, since any may hold that place. */

@@ -192,7 +192,7 @@ final class Pipeline {
         session.nameCluster(cluster);
         CompletableFuture<SubmitReply> attempt =
                 calls.send(node, PortMethod.SUBMIT, session.requestOf(command), cluster);
-        command.onSent(attempt);
+        command.onSent(attempt, node.endpoint);
         return attempt;
     }
 

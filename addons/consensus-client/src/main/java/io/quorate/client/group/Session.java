@@ -6,6 +6,7 @@ import io.quorate.calls.SequenceNumbers;
 import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
+import io.quorate.support.observe.TraceHeaders;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalInt;
@@ -30,6 +31,10 @@ final class Session {
     private final String id;
     private final SubmitRequest.Builder request;
     private String cluster = "";
+
+    /** The trace that {@link #request} has. */
+    private TraceHeaders trace = TraceHeaders.NONE;
+
     private final SequenceNumbers numbers = new SequenceNumbers(WINDOW_SIZE);
 
     /** In the order of their numbers. The first is unfinished. */
@@ -74,6 +79,13 @@ final class Session {
     }
 
     SubmitRequest requestOf(Command command) {
+        TraceHeaders headers = command.traceHeaders();
+        if (!headers.equals(trace)) {
+            trace = headers;
+            request.setTraceparent(ByteString.copyFromUtf8(headers.traceparent()))
+                    .setTracestate(ByteString.copyFromUtf8(headers.tracestate()))
+                    .setBaggage(ByteString.copyFromUtf8(headers.baggage()));
+        }
         return request.setCommand(command.bytes)
                 .setKey(command.key)
                 .setSequence(command.sequence)

@@ -105,6 +105,11 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     }
 
     @Override
+    public boolean isCalledRemotely() {
+        return remote.equals(CURRENT.get());
+    }
+
+    @Override
     public ApplicationCode code() {
         return code;
     }

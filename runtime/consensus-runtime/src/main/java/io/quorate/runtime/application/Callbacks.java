@@ -80,6 +80,11 @@ public interface Callbacks {
     /** The target for a call that the current thread makes now. */
     Target forCall();
 
+    /** Whether the current thread makes its call on behalf of a remote caller. */
+    default boolean isCalledRemotely() {
+        return false;
+    }
+
     /** An executor for callbacks that run in order, and hold up no others however slow they are. */
     default Executor newLane() {
         return Runnable::run;

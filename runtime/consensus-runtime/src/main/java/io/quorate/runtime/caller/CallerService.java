@@ -25,6 +25,7 @@ import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.CallerCommand;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.observe.Observers;
 import io.quorate.support.session.CallerFailure;
 import io.quorate.support.session.ClusterCheck;
 import java.util.Map;
@@ -106,6 +107,11 @@ public final class CallerService {
     /** Why a call that names this cluster must not be served here; empty if it may. */
     public Optional<CallerFailure> refusalOf(String expected) {
         return cluster.refusal(expected, true).map(own -> CallerFailure.otherCluster(ClusterCheck.message(own), own));
+    }
+
+    /** Those of this replica. */
+    public Observers observers() {
+        return sessions.observers();
     }
 
     public EngineStatus status() {

@@ -45,7 +45,9 @@ public final class ForwardLink {
         /** The sender's wall clock. */
         CLOCK,
         /** Asks after a call whose outcome is late. It has no body. */
-        PROBE
+        PROBE,
+        /** The trace of a command that follows, as {@code TraceHeaders}. Release 0.6.0 ignores this kind. */
+        TRACE
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());
@@ -75,6 +77,9 @@ public final class ForwardLink {
      * destination, so nothing has to wait for another thread's {@link Burst} to end. Guarded by itself.
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
+
+    /** The traces that go ahead of the next commands for a destination. Guarded by {@link #unsent}. */
+    private final Map<Destination, List<Run>> unsentTraces = new HashMap<>();
 
     /** Keeps one thread's envelope from overtaking another's. */
     private final OrderedTasks flushes = new OrderedTasks();
@@ -174,6 +179,17 @@ public final class ForwardLink {
         }
     }
 
+    /** Sends commands, and ahead of them the items with their traces. */
+    public void sendTraced(NodeId to, Run commands, List<Run> traces) {
+        Channel channel = channelOf(commands.bodies().get(0).size());
+        synchronized (unsent) {
+            unsentTraces
+                    .computeIfAbsent(new Destination(to, Kind.COMMAND, channel), _ -> new ArrayList<>())
+                    .addAll(traces);
+        }
+        send(channel, to, Kind.COMMAND, commands);
+    }
+
     /** The channel that an item with a body of this size takes. */
     public Channel channelOf(int bodyBytes) {
         return ITEM_HEADER_BYTES + (long) bodyBytes > sizes.messageBytesMax ? Channel.BULK : Channel.MESSAGES;
@@ -185,13 +201,21 @@ public final class ForwardLink {
     }
 
     private void sendUnsent(Destination destination) {
+        List<Run> traces;
         List<Run> runs;
         synchronized (unsent) {
+            traces = unsentTraces.isEmpty() ? null : unsentTraces.remove(destination);
             runs = unsent.remove(destination);
         }
-        if (runs == null) {
-            return;
+        if (traces != null) {
+            sendItems(new Destination(destination.peer, Kind.TRACE, destination.channel), traces);
         }
+        if (runs != null) {
+            sendItems(destination, runs);
+        }
+    }
+
+    private void sendItems(Destination destination, List<Run> runs) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, transport.payloadBytesMax());
         long left = bytesOf(runs);
         ByteBuffer out = ByteBuffer.allocate(0);

@@ -51,6 +51,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -510,6 +511,11 @@ public final class GroupNode implements AutoCloseable {
 
     private static <T> int count(List<T> all, Predicate<T> which) {
         return (int) all.stream().filter(which).count();
+    }
+
+    /** As {@link io.quorate.api.Storage#timeSyncs}, for the log that all groups share. */
+    public void timeSyncs(LongConsumer listener) {
+        node.storage().storage().timeSyncs(listener);
     }
 
     public HistoryStatus history() {

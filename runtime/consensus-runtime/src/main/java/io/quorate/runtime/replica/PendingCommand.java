@@ -2,11 +2,15 @@ package io.quorate.runtime.replica;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Positioned;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.support.Recipient;
+import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.ObservedCall;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +29,12 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
         Kind<Bytes> PLAIN = ReplicaSessions::submit;
         Kind<Positioned<Bytes>> WITH_POSITION = ReplicaSessions::submitWithPosition;
 
-        void submit(ReplicaSessions sessions, @Nullable String key, Bytes command, Recipient<E> recipient);
+        void submit(
+                ReplicaSessions sessions,
+                @Nullable String key,
+                Bytes command,
+                Recipient<E> recipient,
+                @Nullable ObservedCall observed);
     }
 
     /** A command whose caller gets the outcome as it is. */
@@ -50,6 +59,9 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
     final CompletableFuture<R> result;
     private final Callbacks.Target target;
 
+    /** Null if nobody observes the call. */
+    private final @Nullable ObservedCall observed;
+
     /** The thread that is in {@link #submit}. Not volatile: a thread only asks whether it is that one. */
     private @Nullable Thread caller;
 
@@ -58,6 +70,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
         this.command = command;
         this.target = replica.callbacks().forCall();
         this.result = target.newResult();
+        this.observed = replica.observers().begin(CallKind.SUBMIT);
     }
 
     /** Completes the {@link #result}. */
@@ -69,23 +82,45 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
     final CompletionStage<R> submit(Kind<E> kind, @Nullable String key) {
         ConsensusError problem = replica.problemOf(command);
         if (problem != null) {
-            FutureFailure.fail(result, problem.asException());
+            ConsensusException refusal = problem.asException();
+            if (observed != null) {
+                observed.end(CallOutcome.ofFailure(refusal));
+            }
+            FutureFailure.fail(result, refusal);
             return result;
         }
         caller = Thread.currentThread();
-        kind.submit(replica.sessions(), key, command, this);
+        kind.submit(replica.sessions(), key, command, this, observed);
         caller = null;
         return result;
     }
 
     @Override
     public final void complete(E value) {
-        deliver(() -> onValue(value), Callbacks.Target.sizeOf(value));
+        Runnable completion = () -> onValue(value);
+        deliver(
+                observed == null ? completion : ending(observed, replica.outcomeOf(value), completion),
+                Callbacks.Target.sizeOf(value));
     }
 
     @Override
     public final void fail(Throwable failure) {
-        deliver(() -> onFailure(failure), 0);
+        Runnable completion = () -> onFailure(failure);
+        deliver(observed == null ? completion : ending(observed, CallOutcome.ofFailure(failure), completion), 0);
+    }
+
+    /** The call ends on the callback's thread, so its time includes the wait for that. */
+    private Runnable ending(ObservedCall call, CallOutcome outcome, Runnable completion) {
+        return () -> call.end(result.isDone() ? CallOutcome.TIMEOUT : outcome, completion);
+    }
+
+    /** Completes the {@link #result} from a later callback than that of {@link #onValue}, in the caller's context. */
+    final void asCaller(Runnable completion) {
+        if (observed == null) {
+            completion.run();
+        } else {
+            observed.asCaller(completion);
+        }
     }
 
     private void deliver(Runnable completion, int bytes) {

@@ -23,6 +23,8 @@ import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeReplacement;
 import io.quorate.runtime.node.ReplacementPlan;
 import io.quorate.support.OpenParts;
+import io.quorate.support.observe.Observed;
+import io.quorate.support.observe.Observers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The blocking calls of a {@link ReplicaNode}, and its open replicas, on a {@link GroupNode}. */
-final class RunningNode extends ReplicaNode {
+final class RunningNode extends ReplicaNode implements Observed {
 
     private static final long POLL_MILLIS = 5;
     private static final int RESTORES_MAX = 4;
@@ -58,6 +60,7 @@ final class RunningNode extends ReplicaNode {
     private final @Nullable String defaultEngine;
     private final RunningReplica.Configured configured;
     private final ElectionThreads elections;
+    private final Observers observers;
     private final Optional<AdminPortProvider.Port> adminPort;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
@@ -93,6 +96,13 @@ final class RunningNode extends ReplicaNode {
         this.defaultEngine = defaultEngine;
         this.configured = new RunningReplica.Configured(null, transports.name());
         this.elections = ElectionThreads.ofNode(self);
+        this.observers = new Observers(self.value(), Observers.NONE);
+        node.timeSyncs(observers::onSync);
+    }
+
+    @Override
+    public Observers observers() {
+        return observers;
     }
 
     @Override
@@ -272,6 +282,7 @@ final class RunningNode extends ReplicaNode {
         OpenParts parts = new OpenParts();
         Open entry = new Open(new RunningReplica(group, stateMachine, configured, parts), stateMachine, group, parts);
         entry.replica.shareElectionThreads(elections);
+        entry.replica.observers().becomePartOf(observers);
         parts.add(group);
         parts.add(() -> open.remove(number, entry));
         open.put(number, entry);

@@ -37,6 +37,11 @@ import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.support.OpenParts;
 import io.quorate.support.TimedJoin;
+import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.Observed;
+import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.Observers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +58,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Replica} on an {@link OpenGroup}. The application runs on its callbacks. */
-final class RunningReplica extends Replica {
+final class RunningReplica extends Replica implements Observed {
 
     /** How long {@link #close} waits for the transfer of leadership, and for submitted commands. */
     private static final Duration CLOSE_STEP_MAX = Duration.ofSeconds(3);
@@ -100,6 +105,20 @@ final class RunningReplica extends Replica {
         this.queries = new StateQueries(stateMachine, code, engine, sessions);
 
         this.gate = transport instanceof GatedTransport found ? Optional.of(found) : Optional.empty();
+        group.timeSyncs(sessions.observers()::onSync);
+    }
+
+    @Override
+    public Observers observers() {
+        return sessions.observers();
+    }
+
+    /** The outcome of a command, by its encoded result with or without a position. */
+    CallOutcome outcomeOf(@Nullable Object result) {
+        Object value = result instanceof Positioned<?> positioned ? positioned.value() : result;
+        return stateMachine instanceof AbstractTypedStateMachine<?, ?> && value instanceof Bytes stored
+                ? CallOutcome.ofStored(stored)
+                : CallOutcome.OK;
     }
 
     @Override
@@ -173,7 +192,18 @@ final class RunningReplica extends Replica {
 
     @Override
     public <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
+        ObservedCall call = beginRead();
+        return call == null ? readUnobserved(mode, query) : call.endWith(readUnobserved(mode, call.traced(query)));
+    }
+
+    /** A read that is no call of the application. */
+    <T extends @Nullable Object> CompletionStage<T> readUnobserved(ReadMode mode, Supplier<T> query) {
         return readWhen(pending -> sessions.read(mode, pending), queries.plain(query));
+    }
+
+    /** Null if nobody observes the read. The client port observes the queries of remote callers itself. */
+    private @Nullable ObservedCall beginRead() {
+        return callbacks.isCalledRemotely() ? null : observers().begin(CallKind.READ);
     }
 
     @Override
@@ -183,6 +213,12 @@ final class RunningReplica extends Replica {
 
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            ReadMode mode, Supplier<T> query) {
+        ObservedCall call = beginRead();
+        return call == null ? readPositioned(mode, query) : call.endWith(readPositioned(mode, call.traced(query)));
+    }
+
+    private <T extends @Nullable Object> CompletionStage<Positioned<T>> readPositioned(
             ReadMode mode, Supplier<T> query) {
         return readWhen(pending -> sessions.read(mode, read -> withHistory(read, pending)), queries.positioned(query));
     }
@@ -200,9 +236,14 @@ final class RunningReplica extends Replica {
 
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(Position position, Supplier<T> query) {
-        CompletableFuture<ReadResult> wait = sessions.positions()
-                .await(Objects.requireNonNull(position, "position"))
-                .toCompletableFuture();
+        Objects.requireNonNull(position, "position");
+        ObservedCall call = beginRead();
+        return call == null ? readFrom(position, query) : call.endWith(readFrom(position, call.traced(query)));
+    }
+
+    private <T extends @Nullable Object> CompletionStage<Positioned<T>> readFrom(Position position, Supplier<T> query) {
+        CompletableFuture<ReadResult> wait =
+                sessions.positions().await(position).toCompletableFuture();
         CompletionStage<Positioned<T>> read = readWhen(pending -> pending.follow(wait), queries.positioned(query));
         if (!wait.isDone()) {
             // A caller who gives up makes room for other reads.

@@ -17,6 +17,7 @@ import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.support.TypedFeed;
+import io.quorate.support.observe.CallKind;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +82,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
         try {
             encoded = replica.code().get(() -> Objects.requireNonNull(state.encodeCommand(command)));
         } catch (RuntimeException e) {
-            return refusal(e);
+            return refusal(CallKind.SUBMIT, e);
         }
         return new Decoded<>(encoded, decode).submit(kind, key);
     }
@@ -100,7 +101,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
             try {
                 result.complete(replica.code().get(() -> decode.apply(value)));
             } catch (CommandFailedException e) {
-                failWithCause(result, command, e);
+                failWithCause(this, e);
             } catch (RuntimeException | Error e) {
                 onFailure(e);
             }
@@ -113,17 +114,20 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     /** The leader's result may arrive before this replica has executed the command itself. */
-    private void failWithCause(CompletableFuture<?> result, Bytes command, CommandFailedException failure) {
+    private void failWithCause(PendingCommand<?, ?> call, CommandFailedException failure) {
+        CompletableFuture<?> result = call.result;
+        Bytes command = call.command;
         Throwable known = TypedAccess.causeOf(state, command, failure);
         if (known != null) {
             FutureFailure.fail(result, failure.initCause(known));
             return;
         }
-        CompletableFuture<@Nullable Throwable> found = replica.<@Nullable Throwable>read(
-                        () -> TypedAccess.causeOf(state, command, failure))
+        CompletableFuture<@Nullable Throwable> found = replica.<@Nullable Throwable>readUnobserved(
+                        ReadMode.LINEARIZABLE, () -> TypedAccess.causeOf(state, command, failure))
                 .toCompletableFuture();
         replica.callbacks().onTimeout(found, CAUSE_WAIT_MAX, () -> found.cancel(false));
-        found.whenComplete((cause, unread) -> FutureFailure.fail(result, failure.initCause(cause)));
+        found.whenComplete(
+                (cause, unread) -> call.asCaller(() -> FutureFailure.fail(result, failure.initCause(cause))));
     }
 
     @Override
@@ -178,7 +182,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
             bound = replica.code()
                     .get(() -> state.bindQuery(name, query.arguments().encode(argument)));
         } catch (RuntimeException e) {
-            return refusal(e);
+            return refusal(CallKind.READ, e);
         }
         CompletableFuture<E> encoded = read.apply(bound).toCompletableFuture();
         CompletableFuture<D> decoded = encoded.handle((answer, failure) -> {
@@ -202,12 +206,14 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     /** Fails a call whose command or argument was not accepted. */
-    private static <D> CompletionStage<D> refusal(RuntimeException thrown) {
+    private <D> CompletionStage<D> refusal(CallKind kind, RuntimeException thrown) {
         Throwable cause = FutureFailure.of(thrown);
-        return CompletableFuture.failedStage(
+        ConsensusException invalid =
                 cause instanceof ConsensusException known && known.error() instanceof ConsensusError.Invalid
                         ? known
-                        : new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
+                        : new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause);
+        replica.observers().refuse(kind, invalid);
+        return CompletableFuture.failedStage(invalid);
     }
 
     @Override

@@ -20,6 +20,7 @@ final class CallBatch {
     private final long acknowledged;
     private final long first;
     private final List<Submission> submissions = new ArrayList<>();
+    private List<TracedCommands.Sent> traced = List.of();
     private long bytes;
 
     CallBatch(Route.View view, ClientSession session, long first, Submission submission) {
@@ -49,7 +50,12 @@ final class CallBatch {
                 sequence,
                 acknowledged);
         submissions.add(submission);
+        traced = TracedCommands.add(traced, sequence, submission.observed());
         bytes += submission.command().size();
+    }
+
+    List<TracedCommands.Sent> traced() {
+        return traced;
     }
 
     Run encode(Route route) {

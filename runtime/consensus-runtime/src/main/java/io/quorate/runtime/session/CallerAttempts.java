@@ -8,6 +8,7 @@ import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;
 import io.quorate.support.Burst;
+import io.quorate.support.observe.ObservedCall;
 import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,12 +50,14 @@ final class CallerAttempts {
         final Id id;
         final int bytes;
         final Function<Route.View, Bytes> encoder;
+        final @Nullable ObservedCall observed;
         final CompletableFuture<Applied> result = new CompletableFuture<>();
 
         /** What this replica knew when it sent the command; null before. */
         volatile Route.@Nullable View sent;
 
-        Attempt(Id id, int bytes, Function<Route.View, Bytes> encoder) {
+        Attempt(Id id, int bytes, Function<Route.View, Bytes> encoder, @Nullable ObservedCall observed) {
+            this.observed = observed;
             this.id = id;
             this.bytes = bytes;
             this.encoder = encoder;
@@ -87,7 +90,17 @@ final class CallerAttempts {
      * @param encoder gets a view with a timestamp
      */
     CompletableFuture<Applied> send(long session, long sequence, int bytes, Function<Route.View, Bytes> encoder) {
-        Attempt attempt = new Attempt(new Id(session, sequence), bytes, encoder);
+        return send(session, sequence, bytes, encoder, null);
+    }
+
+    /** The same for a command whose call may be traced. */
+    CompletableFuture<Applied> send(
+            long session,
+            long sequence,
+            int bytes,
+            Function<Route.View, Bytes> encoder,
+            @Nullable ObservedCall observed) {
+        Attempt attempt = new Attempt(new Id(session, sequence), bytes, encoder, observed);
         Attempt earlier;
         boolean isFirst;
         synchronized (this) {
@@ -138,6 +151,7 @@ final class CallerAttempts {
             return 1;
         }
         Run run = new Run(first.session, first.sequence, new ArrayList<>());
+        List<TracedCommands.Sent> traced = List.of();
         long bytes = 0;
         for (Attempt next : due) {
             bytes += next.bytes;
@@ -146,9 +160,10 @@ final class CallerAttempts {
                 break;
             }
             next.sent = view;
+            traced = TracedCommands.add(traced, next.id.sequence, next.observed);
             run.bodies().add(next.encoder.apply(view));
         }
-        route.send(view.leader(), run, this::onLeaderOutcomes);
+        route.send(view.leader(), run, traced, this::onLeaderOutcomes);
         return run.bodies().size();
     }
 

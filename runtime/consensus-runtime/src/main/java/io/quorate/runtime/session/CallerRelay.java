@@ -186,7 +186,7 @@ public final class CallerRelay {
         if (call.session().isEmpty()) {
             // Waiting for a version in the replica's queue would hold up its own commands.
             Supplier<CompletionStage<Positioned<Bytes>>> relay =
-                    () -> replica.submitChecked(key, call.command(), requiredVersion);
+                    () -> replica.submitChecked(key, call.command(), requiredVersion, call.observed());
             return sessionless.run(bytes, () -> versioning.whenAllowed(requiredVersion, relay));
         }
         long session = tickets.sessionOf(user, call.session());
@@ -195,7 +195,7 @@ public final class CallerRelay {
         Supplier<CompletionStage<Applied>> send = () -> {
             order.check(session, call);
             limitKeptResults();
-            return attempts.send(session, call.sequence(), bytes, encoder)
+            return attempts.send(session, call.sequence(), bytes, encoder, call.observed())
                     .whenComplete((applied, failure) -> closeExcess());
         };
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);

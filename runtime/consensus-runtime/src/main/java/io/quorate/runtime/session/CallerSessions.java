@@ -124,6 +124,11 @@ final class CallerSessions {
         }
     }
 
+    /** The number of open sessions. Any thread may call this. */
+    int count() {
+        return sessions.callerSessions();
+    }
+
     /** The session to close, since too many results are kept; else 0. Any thread may call this. */
     long excessSession() {
         return excessSession;

@@ -60,6 +60,7 @@ final class Deduplicator {
     private final boolean areRowsCompared;
 
     private final ReplicatedContext context;
+    private final Executions executions;
 
     /**
      * The group's time, which is the latest timestamp of any applied command; 0 until the first session is opened or
@@ -73,8 +74,15 @@ final class Deduplicator {
     private volatile boolean hasPlainCommands;
     private volatile boolean hasOpenedSession;
 
-    /** @param onBlank receives the position of each blank command, a no-op that the state machine does not see */
+    /** For a state that belongs to no replica. */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
+        this(machine, rows, listener, onBlank, Executions.unobserved(machine));
+    }
+
+    /** @param onBlank receives the position of each blank command, a no-op that the state machine does not see */
+    Deduplicator(
+            StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank, Executions executions) {
+        this.executions = executions;
         boolean isTyped = machine instanceof AbstractTypedStateMachine<?, ?>;
         this.areRowsCompared = machine instanceof DurableStateMachine && !isTyped;
         this.onBlank = onBlank;
@@ -92,6 +100,10 @@ final class Deduplicator {
 
     ReplicatedContext context() {
         return context;
+    }
+
+    Executions executions() {
+        return executions;
     }
 
     CallerSessions callers() {
@@ -155,7 +167,9 @@ final class Deduplicator {
         }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
+            executions.beginCalls(call, decisions);
             List<Bytes> outcomes = call(call, decisions, state);
+            executions.endCalls(outcomes);
             for (int i = 0; i < outcomes.size(); i++) {
                 long position = decisions.get(i).position();
                 if (CallerIds.isSession(call.session())) {

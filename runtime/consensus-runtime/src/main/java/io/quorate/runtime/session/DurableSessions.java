@@ -161,13 +161,17 @@ final class DurableSessions implements StateMachine {
     }
 
     private Bytes execute(Decision decision) {
+        Executions executions = deduplicator.executions();
+        executions.beginBatch();
         try {
-            return state.execute(decision);
+            return executions.isObserved() ? executions.apply(decision, state::execute) : state.execute(decision);
         } catch (RuntimeException | Error e) {
             if (e instanceof ConsensusException) {
                 throw e;
             }
             throw applyFailed(decision, e);
+        } finally {
+            executions.endBatch();
         }
     }
 

@@ -65,7 +65,12 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public List<Bytes> execute(List<Decision> decisions, long bytesMax) {
         CommandBoundary.reach();
-        return deduplicator.context().execute(decisions, bytesMax, own -> applyToState(own, bytesMax));
+        deduplicator.executions().beginBatch();
+        try {
+            return deduplicator.context().execute(decisions, bytesMax, own -> applyToState(own, bytesMax));
+        } finally {
+            deduplicator.executions().endBatch();
+        }
     }
 
     /** A state machine on plain bytes is promised the batches of the log for its proposals. */
@@ -76,12 +81,14 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
 
     /** Only a typed state machine can end a batch, so any other gets one decision at a time. */
     private List<Bytes> applyToState(List<Decision> decisions, long bytesMax) {
+        Executions executions = deduplicator.executions();
         if (state instanceof TypedStateMachine<?, ?> typed) {
-            return typed.applyUntilResultsReach(bytesMax, decisions);
+            return typed.applyUntilResultsReach(bytesMax, decisions, executions.isObserved() ? executions : null);
         }
         return bytesMax == ShortBatch.UNLIMITED
-                ? state.apply(decisions)
-                : ShortBatch.inSteps(decisions, bytesMax, rest -> state.apply(List.of(rest.getFirst())));
+                ? executions.applyTogether(decisions, state)
+                : ShortBatch.inSteps(
+                        decisions, bytesMax, rest -> executions.applyTogether(List.of(rest.getFirst()), state));
     }
 
     @Override

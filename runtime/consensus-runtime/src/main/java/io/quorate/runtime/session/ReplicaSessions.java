@@ -39,6 +39,8 @@ import io.quorate.runtime.position.HistoryNames;
 import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.support.Recipient;
 import io.quorate.support.ReservedGroups;
+import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.Observers;
 import io.quorate.support.session.ClockReadings;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +80,8 @@ public final class ReplicaSessions implements AutoCloseable {
     private final KeyShares keyShares;
     private final ForwardLink link;
 
+    private final Observers observers;
+    private final TracedCommands traces;
     private final OwnCommands own;
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
@@ -155,7 +159,10 @@ public final class ReplicaSessions implements AutoCloseable {
         this.link = linkOf(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
         this.own = new OwnCommands(link, lanes);
-        this.deduplicator = new Deduplicator(state, rows, own, firstBlank::set);
+        this.observers = new Observers(context.self().value(), context.group());
+        this.traces = new TracedCommands(observers, lanes, limits.timeout());
+        this.deduplicator =
+                new Deduplicator(state, rows, own, firstBlank::set, new Executions(state, observers, traces));
         if (!lanes.hasThreads()) {
             deduplicator.keys().heap().detach();
         }
@@ -329,7 +336,7 @@ public final class ReplicaSessions implements AutoCloseable {
                 engine, deduplicator, clocks, reads, codecCalls, lanes, limits.timeout(), context.limits());
         SessionProposer proposer =
                 new SessionProposer(engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
-        Route route = new Route(context, engine, link, clocks, proposer, this::keysMax);
+        Route route = new Route(context, engine, link, clocks, proposer, this::keysMax, traces);
         MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
         running = new Running(
                 engine,
@@ -374,8 +381,13 @@ public final class ReplicaSessions implements AutoCloseable {
     private void onRun(NodeId from, ForwardLink.Kind kind, Run run) {
         switch (kind) {
             case COMMAND ->
-                running().proposer.relay(run, outcomes -> link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
+                running().proposer.relay(run, outcomes -> {
+                    traces.onOutcomes(outcomes);
+                    link.send(from, ForwardLink.Kind.OUTCOME, outcomes);
+                });
+            case TRACE -> traces.onReceived(run);
             case OUTCOME -> {
+                traces.onOutcomes(run);
                 if (CallerIds.isSession(run.session())) {
                     withAttempts(attempts -> attempts.onLeaderOutcomes(run));
                 } else {
@@ -403,6 +415,16 @@ public final class ReplicaSessions implements AutoCloseable {
 
     /** As {@link Replica#submit(String, Bytes)}; the key is null if there is none. */
     public void submit(@Nullable String name, Bytes command, Recipient<Bytes> recipient) {
+        submit(name, command, recipient, null);
+    }
+
+    /**
+     * The same for a call that may be observed. Internal.
+     *
+     * @hidden
+     */
+    public void submit(
+            @Nullable String name, Bytes command, Recipient<Bytes> recipient, @Nullable ObservedCall observed) {
         SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
         int version;
         try {
@@ -411,7 +433,7 @@ public final class ReplicaSessions implements AutoCloseable {
             recipient.fail(e);
             return;
         }
-        send(new Submission(key, command, version, recipient));
+        send(new Submission(key, command, version, recipient).observedAs(observed));
     }
 
     /** The same with a stage. */
@@ -421,6 +443,19 @@ public final class ReplicaSessions implements AutoCloseable {
 
     /** As {@link Replica#submitWithPosition(String, Bytes)}; the key is null if there is none. */
     public void submitWithPosition(@Nullable String name, Bytes command, Recipient<Positioned<Bytes>> recipient) {
+        submitWithPosition(name, command, recipient, null);
+    }
+
+    /**
+     * The same for a call that may be observed. Internal.
+     *
+     * @hidden
+     */
+    public void submitWithPosition(
+            @Nullable String name,
+            Bytes command,
+            Recipient<Positioned<Bytes>> recipient,
+            @Nullable ObservedCall observed) {
         SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
         int version;
         try {
@@ -429,7 +464,7 @@ public final class ReplicaSessions implements AutoCloseable {
             recipient.fail(e);
             return;
         }
-        send(new Submission(key, command, version, recipient, positions));
+        send(new Submission(key, command, version, recipient, positions).observedAs(observed));
     }
 
     /** The same with a stage. */
@@ -447,8 +482,10 @@ public final class ReplicaSessions implements AutoCloseable {
     }
 
     /** Submits a command that has passed all checks. */
-    CompletionStage<Positioned<Bytes>> submitChecked(SessionCommand.@Nullable Key key, Bytes command, int version) {
-        return Recipient.stageOf(recipient -> send(new Submission(key, command, version, recipient, positions)));
+    CompletionStage<Positioned<Bytes>> submitChecked(
+            SessionCommand.@Nullable Key key, Bytes command, int version, @Nullable ObservedCall observed) {
+        return Recipient.stageOf(
+                recipient -> send(new Submission(key, command, version, recipient, positions).observedAs(observed)));
     }
 
     private void send(Submission submission) {
@@ -538,6 +575,24 @@ public final class ReplicaSessions implements AutoCloseable {
      */
     public ApplicationCode code() {
         return code;
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public Observers observers() {
+        return observers;
+    }
+
+    /**
+     * The number of remote callers' sessions, as far as this replica has applied the log. Internal.
+     *
+     * @hidden
+     */
+    public int callerSessionCount() {
+        return deduplicator.callers().count();
     }
 
     private int keysMax() {
@@ -753,6 +808,7 @@ public final class ReplicaSessions implements AutoCloseable {
         running().submitter.fail(error);
         running().reads.fail(error);
         running().versioning.fail(error);
+        traces.close();
         refuseReaders(error);
     }
 

@@ -11,6 +11,7 @@ import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.peer.Founder;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,7 @@ final class Route {
     private final PeerClocks clocks;
     private final SessionProposer proposer;
     private final IntSupplier keysMax;
+    private final TracedCommands traces;
     private volatile @Nullable View view;
 
     Route(
@@ -54,7 +56,9 @@ final class Route {
             ForwardLink link,
             PeerClocks clocks,
             SessionProposer proposer,
-            IntSupplier keysMax) {
+            IntSupplier keysMax,
+            TracedCommands traces) {
+        this.traces = traces;
         this.keysMax = keysMax;
         this.self = context.self();
         this.transport = context.transport();
@@ -114,6 +118,21 @@ final class Route {
             proposer.relay(commands, callback);
         } else {
             link.send(leader, ForwardLink.Kind.COMMAND, commands);
+        }
+    }
+
+    /** As {@link #send(NodeId, Run, Consumer)}, for commands of which some may be traced. */
+    void send(NodeId leader, Run commands, List<TracedCommands.Sent> traced, Consumer<Run> callback) {
+        if (traced.isEmpty()) {
+            send(leader, commands, callback);
+        } else if (isLocal(leader)) {
+            traces.onProposed(commands.session(), traced);
+            proposer.relay(commands, outcomes -> {
+                traces.onOutcomes(outcomes);
+                callback.accept(outcomes);
+            });
+        } else {
+            link.sendTraced(leader, commands, traces.onForwarded(commands.session(), traced, leader));
         }
     }
 

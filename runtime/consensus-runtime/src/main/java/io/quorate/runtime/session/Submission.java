@@ -9,6 +9,8 @@ import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.support.Recipient;
+import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.ObservedCall;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class Submission {
     private final Bytes command;
     private final int requiredVersion;
     private final Recipient<Bytes> recipient;
+    /** Null if nobody observes its call. It is set before the command is passed on. */
+    private @Nullable ObservedCall observed;
+
     private volatile boolean hasFailed;
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
@@ -64,6 +69,16 @@ final class Submission {
         this.requiredVersion = requiredVersion;
         this.needsPosition = true;
         this.recipient = new WithPosition(recipient, positions);
+    }
+
+    @Nullable
+    ObservedCall observed() {
+        return observed;
+    }
+
+    Submission observedAs(@Nullable ObservedCall call) {
+        observed = call;
+        return this;
     }
 
     SessionCommand.@Nullable Key key() {
@@ -189,6 +204,9 @@ final class Submission {
         if (!hasFailed && !recipient.isDone()) {
             hasFailed = true;
             recipient.fail(failure);
+        } else if (!hasFailed && observed != null) {
+            // The caller has given up, and hears nothing that would end its call.
+            observed.end(CallOutcome.TIMEOUT);
         }
     }
 

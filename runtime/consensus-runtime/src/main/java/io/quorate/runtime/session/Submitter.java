@@ -283,7 +283,7 @@ final class Submitter {
 
     /** Arranges to send {@code batch} behind all earlier ones. It can grow until the lock is released. */
     private CallBatch send(CallBatch batch, Route.View view, List<Runnable> actions) {
-        sends.add(() -> route.send(view.leader(), whenFilled(batch).encode(route), this::onOutcomes));
+        sends.add(() -> route.send(view.leader(), whenFilled(batch).encode(route), batch.traced(), this::onOutcomes));
         actions.add(sends::run);
         return batch;
     }

@@ -121,7 +121,7 @@ public final class SessionTable {
     private final TreeSet<Session> byDeadline =
             new TreeSet<>(Comparator.comparingLong(Session::deadlineMillis).thenComparingLong(Session::id));
     private long nowMillis;
-    private int callerSessions;
+    private volatile int callerSessions;
     private long largeCallerBytes;
     private long callerBytes;
 
@@ -176,8 +176,25 @@ public final class SessionTable {
             throw new IllegalStateException("session " + session.id + " is opened twice");
         }
         byDeadline.add(session);
-        callerSessions += session.id < 0 ? 1 : 0;
+        countCaller(session.id, 1);
         earliestDeadlineMillis = Math.min(earliestDeadlineMillis, session.deadlineMillis());
+    }
+
+    // Only the apply thread writes the count.
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    private void countCaller(long id, int change) {
+        if (id < 0) {
+            callerSessions += change;
+        }
+    }
+
+    /**
+     * The number of remote callers' sessions. Any thread may call this. Internal.
+     *
+     * @hidden
+     */
+    public int callerSessions() {
+        return callerSessions;
     }
 
     private @Nullable Session find(long id) {
@@ -230,7 +247,7 @@ public final class SessionTable {
         if (session != null) {
             recent = null;
             byDeadline.remove(session);
-            callerSessions -= id < 0 ? 1 : 0;
+            countCaller(id, -1);
             callerBytes -= session.callerBytes;
             largeCallerBytes -= id < 0 ? session.largeBytes : 0;
             session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));

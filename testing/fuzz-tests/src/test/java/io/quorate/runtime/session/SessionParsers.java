@@ -11,6 +11,7 @@ import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Samples;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.support.StateWithCommands;
+import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.SessionTable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -71,6 +72,16 @@ public final class SessionParsers {
             }
             return heard.clientAddressOf(Samples.SELF);
         });
+    }
+
+    public static Parser traceHeaders() {
+        return Parser.ofCodec(
+                TraceHeaders::decode,
+                TraceHeaders::encode,
+                List.of(
+                        TraceHeaders.NONE,
+                        new TraceHeaders(
+                                "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "a=b", "request=7")));
     }
 
     public static Parser outcomes() {
