@@ -73,6 +73,8 @@
     <module>addons/codec-records</module>
     <module>tools/child-process</module>
     <module>addons/consensus-micrometer</module>
+    <module>addons/consensus-prometheus</module>
+    <module>addons/consensus-opentelemetry</module>
     <module>addons/consensus-admin</module>
     <module>addons/consensus-backup</module>
     <module>addons/backup-s3</module>
@@ -131,6 +133,7 @@
     <micronaut.version>5.3.4</micronaut.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <palantirformat.version>2.103.0</palantirformat.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>3.2</snakeyaml.version>
@@ -229,6 +232,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-micrometer</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-prometheus</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-opentelemetry</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -669,6 +682,31 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-api</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-context</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-sdk</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-sdk-trace</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-sdk-testing</artifactId>
+        <version>${opentelemetry.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>
@@ -1291,6 +1329,7 @@
                 <include>io/quorate/kv/protocol/*.java</include>
                 <include>io/quorate/kv/v1/*.java</include>
                 <include>io/quorate/micrometer/*.java</include>
+                <include>io/quorate/opentelemetry/*.java</include>
                 <include>io/quorate/runtime/*.java</include>
                 <include>io/quorate/runtime/core/*.java</include>
                 <include>io/quorate/runtime/generation/*.java</include>

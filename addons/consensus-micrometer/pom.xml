@@ -29,6 +29,11 @@
       <artifactId>consensus-support</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-client</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- The application chooses the version, with its registry. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>

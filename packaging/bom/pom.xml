@@ -17,7 +17,7 @@
   <description>The versions of Quorate's modules, and of the libraries that must match them, for an application to import.</description>
 
   <!-- An entry here replaces the version that an application's framework has chosen. So Netty,
-       Micrometer, Logback and Spring are not listed: the modules run on the application's. -->
+       Micrometer, OpenTelemetry, Logback and Spring are not listed: the modules run on the application's. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -63,6 +63,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-prometheus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-opentelemetry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

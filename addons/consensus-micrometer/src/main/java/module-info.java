@@ -3,6 +3,7 @@ module io.quorate.micrometer {
     requires transitive io.quorate.api;
     requires transitive micrometer.core;
     requires io.quorate.support;
+    requires static io.quorate.client;
     requires static transitive org.jspecify;
 
     exports io.quorate.micrometer;

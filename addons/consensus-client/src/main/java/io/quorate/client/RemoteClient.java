@@ -86,8 +86,6 @@ public final class RemoteClient implements AutoCloseable {
      *
      * @hidden
      */
-    // Only Quorate's own modules call it.
-    @SuppressWarnings("exports")
     public Observers observers() {
         return observers;
     }

@@ -5,12 +5,37 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import io.quorate.support.library.Library;
 import io.quorate.support.library.LibraryCheck;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.DoubleSupplier;
+import java.util.stream.LongStream;
 
 /** Registers meters whose names begin with one prefix, and that share tags. */
 record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
+
+    /** The bounds of the buckets of each timer, which are also those of the server's calls. */
+    private static final List<Duration> BUCKETS = LongStream.of(
+                    100,
+                    250,
+                    500,
+                    1_000,
+                    2_500,
+                    5_000,
+                    10_000,
+                    25_000,
+                    50_000,
+                    100_000,
+                    250_000,
+                    500_000,
+                    1_000_000,
+                    2_500_000,
+                    5_000_000,
+                    10_000_000)
+            .mapToObj(micros -> Duration.ofNanos(1_000 * micros))
+            .toList();
 
     /** Refuses a Micrometer that cannot remove meters. */
     static void checkLibrary() {
@@ -40,6 +65,16 @@ record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
         return FunctionCounter.builder(prefix + name, registry, _ -> value.getAsDouble())
                 .description(description)
                 .tags(tags)
+                .register(registry);
+    }
+
+    // Micrometer 1.1, which an application may bring, lacks the replacement.
+    @SuppressWarnings("deprecation")
+    Timer timer(String name, String description) {
+        return Timer.builder(prefix + name)
+                .description(description)
+                .tags(tags)
+                .sla(BUCKETS.toArray(Duration[]::new))
                 .register(registry);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaNode;
+import io.quorate.support.observe.Observers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
@@ -20,6 +21,7 @@ final class NodeMeters {
     private final NodeSampler sampler;
     private final KeyedMeters<NodeId> peers;
     private final ConcernMeters concerns;
+    private final CallMeters calls;
     private final FailedCommandMeters failedCommands;
     private final List<Meter> fixed = new ArrayList<>();
 
@@ -33,6 +35,7 @@ final class NodeMeters {
                 sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
         concerns = new ConcernMeters(meters, () -> sampler.sample().concernsByKind());
         failedCommands = new FailedCommandMeters(meters, () -> sampler.sample().rejections());
+        calls = CallMeters.bind(meters, Observers.of(node));
         bindStatus();
         fixed.addAll(new BackupMeters(meters, () -> sampler.sample().backups()).bind());
         fixed.addAll(new FeedMeters(meters, () -> sampler.sample().feeds()).bind());
@@ -87,6 +90,7 @@ final class NodeMeters {
     void close() {
         fixed.forEach(meters.registry()::remove);
         peers.close();
+        calls.close();
         concerns.close();
         failedCommands.close();
     }

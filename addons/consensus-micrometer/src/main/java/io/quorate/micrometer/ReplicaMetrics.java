@@ -9,6 +9,7 @@ import io.quorate.api.BackupStatus;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Replica;
+import io.quorate.support.observe.Observers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
                         factory, () -> replica.admin().feedStatus().stream().toList())
                 .bind();
         closers.add(() -> feed.forEach(registry::remove));
+        closers.add(CallMeters.bind(factory, Observers.of(replica))::close);
         closers.add(failed::close);
         closers.add(meters::close);
         closers.add(concerns::close);

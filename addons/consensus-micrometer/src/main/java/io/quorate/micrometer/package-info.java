@@ -8,6 +8,8 @@
  *       engine's counters.
  *   <li>The feed of a replica, or those of a node: {@code FeedMeters}.
  *   <li>The meters of a node: {@code NodeMeters}, with values from the {@code NodeSampler}.
+ *   <li>The calls of both: {@code CallMeters} and {@code PortMeters}, with {@code OutcomeTimers} and
+ *       {@code ExecutionTimes}. Those of a remote client: {@link RemoteClientMetrics}.
  *   <li>Registering them: {@code MeterFactory}, {@code KeyedMeters}.
  * </ul>
  */

@@ -46,6 +46,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @EnableConfigurationProperties(QuorateProperties.class)
 @Import({
     Observation.Metrics.class,
+    Observation.Traces.class,
     Observation.Endpoint.class,
     Observation.HealthOfBoot3.class,
     Observation.HealthOfBoot4.class

@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
@@ -19,6 +20,7 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration
 @Conditional(QuorateClientAutoConfiguration.HasEndpoints.class)
 @EnableConfigurationProperties(QuorateProperties.class)
+@Import({Observation.ClientMetrics.class, Observation.ClientTraces.class})
 public class QuorateClientAutoConfiguration {
 
     @Bean(destroyMethod = "close")

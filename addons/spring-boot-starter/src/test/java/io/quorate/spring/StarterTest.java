@@ -8,6 +8,12 @@ import com.google.gson.JsonParser;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.quorate.api.Codec;
 import io.quorate.api.Election;
 import io.quorate.api.EngineEvent;
@@ -303,6 +309,43 @@ class StarterTest {
                         .getFailure()
                         .hasStackTraceContaining(
                                 "quorate.admin.tls-kye is no setting; did you mean quorate.admin.tls-key?"));
+    }
+
+    @Test
+    void aBeanOfOpenTelemetryTracesTheReplicaAndTheClient() throws IOException {
+        String port = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+        InMemorySpanExporter spans = InMemorySpanExporter.create();
+        OpenTelemetry telemetry = OpenTelemetrySdk.builder()
+                .setTracerProvider(SdkTracerProvider.builder()
+                        .addSpanProcessor(SimpleSpanProcessor.create(spans))
+                        .build())
+                .build();
+        ApplicationContextRunner both = application
+                .withConfiguration(AutoConfigurations.of(QuorateClientAutoConfiguration.class))
+                .withPropertyValues(
+                        "quorate.client-port.listen=" + port,
+                        "quorate.client.endpoints=" + port,
+                        "quorate.client.timeout=1m");
+
+        both.withBean(OpenTelemetry.class, () -> telemetry).run(context -> {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            context.getBeansOfType(MeterBinder.class).values().forEach(binder -> binder.bindTo(meters));
+            context.getBean(RemoteClient.class)
+                    .typed(Codec.LONG, Codec.LONG)
+                    .submit(5L)
+                    .toCompletableFuture()
+                    .join();
+            assertThat(spans.getFinishedSpanItems())
+                    .extracting(SpanData::getName)
+                    .contains("quorate.client.submit", "quorate.port.submit", "quorate.quorum", "quorate.execute");
+            assertThat(meters.get("quorate.client.calls")
+                            .tags("call", "submit", "outcome", "ok")
+                            .timer()
+                            .count())
+                    .isEqualTo(1);
+        });
+        both.withClassLoader(new FilteredClassLoader("org.springframework.boot.health", "io.opentelemetry"))
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("quorateTraceBinder"));
     }
 
     @Test

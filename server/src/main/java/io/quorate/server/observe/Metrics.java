@@ -3,13 +3,6 @@ package io.quorate.server.observe;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
-import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
-import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.FrontEndGauge;
@@ -17,6 +10,7 @@ import io.quorate.kv.protocol.meter.NodeMetrics;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.micrometer.ReplicaMeters;
+import io.quorate.prometheus.ProcessMeters;
 import io.quorate.server.backup.BackupValues;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.peer.ReplicaLag;
@@ -27,24 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.DoubleSupplier;
-import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The metrics of a node in the format of Prometheus. All values of a reply come from one reading of the node. */
 final class Metrics implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
 
     private static final Pattern SAMPLE = Pattern.compile("(\\w+)(.*) (-?\\d\\S*|NaN)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
     private final PrometheusMeterRegistry registry;
     private final NodeView view;
-    private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final ProcessMeters process = new ProcessMeters();
     private final EngineValues engine;
     private final ReplicaMeters replica;
     private final RequestMetrics requests;
@@ -68,7 +57,7 @@ final class Metrics implements AutoCloseable {
         this.replica = new ReplicaMeters(registry, Tags.empty(), engine);
         this.info = bindInfo();
         if (status.getNamespaceName().isEmpty()) {
-            bindProcess();
+            process.bindTo(registry);
         }
         bindNode();
         bindStore();
@@ -158,27 +147,6 @@ final class Metrics implements AutoCloseable {
         Map<String, String> labels = new HashMap<>();
         LABEL.matcher(line.group(2)).results().forEach(label -> labels.put(label.group(1), label.group(2)));
         return new NodeMetrics.Sample(line.group(1), labels, Double.parseDouble(line.group(3)));
-    }
-
-    private void bindProcess() {
-        new JvmMemoryMetrics().bindTo(registry);
-        new JvmThreadMetrics().bindTo(registry);
-        collections.bindTo(registry);
-        bindIfReadable(registry, "processors", ProcessorMetrics::new);
-        new UptimeMetrics().bindTo(registry);
-        bindIfReadable(registry, "open files", FileDescriptorMetrics::new);
-    }
-
-    /**
-     * Binds optional metrics of the system. Java cannot read them under some cgroup layouts, and the node then runs
-     * without them.
-     */
-    static void bindIfReadable(PrometheusMeterRegistry registry, String subject, Supplier<MeterBinder> metrics) {
-        try {
-            metrics.get().bindTo(registry);
-        } catch (RuntimeException | InternalError e) {
-            LOG.warn("there are no metrics of {}, since Java cannot read them here: {}", subject, e.toString());
-        }
     }
 
     private Gauge bindInfo() {
@@ -281,7 +249,7 @@ final class Metrics implements AutoCloseable {
 
     @Override
     public void close() {
-        collections.close();
+        process.close();
         registry.close();
     }
 }

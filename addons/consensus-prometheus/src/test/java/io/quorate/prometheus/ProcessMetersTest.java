@@ -1,4 +1,4 @@
-package io.quorate.server.observe;
+package io.quorate.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,15 +7,15 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 
-class MetricsTest {
+class ProcessMetersTest {
 
     @Test
     void metricsThatJavaCannotReadAreLeftOut() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        Metrics.bindIfReadable(registry, "processors", () -> {
+        ProcessMeters.bindIfReadable(registry, "processors", () -> {
             throw new NullPointerException();
         });
-        Metrics.bindIfReadable(registry, "uptime", UptimeMetrics::new);
+        ProcessMeters.bindIfReadable(registry, "uptime", UptimeMetrics::new);
         assertThat(registry.scrape()).contains("process_uptime");
     }
 }

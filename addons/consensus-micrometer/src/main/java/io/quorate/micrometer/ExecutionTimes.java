@@ -1,0 +1,90 @@
+package io.quorate.micrometer;
+
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Timer;
+import io.quorate.support.observe.CallListener;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/**
+ * The times of the commands that state machines have executed with one outcome. A {@link Timer} takes one sample at a
+ * time, and that costs more than many a command. So this counts for itself, and shows its buckets as counters.
+ * Thread-safe.
+ */
+final class ExecutionTimes {
+
+    private static final long[] BOUND_NANOS = {
+        CallListener.SHORT_EXECUTION_NANOS,
+        25_000,
+        50_000,
+        100_000,
+        250_000,
+        500_000,
+        1_000_000,
+        2_500_000,
+        5_000_000,
+        10_000_000,
+        25_000_000,
+        100_000_000,
+        250_000_000,
+        1_000_000_000,
+        10_000_000_000L,
+        Long.MAX_VALUE
+    };
+
+    private final List<LongAdder> counts =
+            Stream.generate(LongAdder::new).limit(BOUND_NANOS.length).toList();
+    private final LongAdder totalNanos = new LongAdder();
+
+    /** @param nanos the time of all those commands */
+    void record(int count, long nanos) {
+        int bucket = 0;
+        while (nanos / count > BOUND_NANOS[bucket]) {
+            bucket++;
+        }
+        counts.get(bucket).add(count);
+        totalNanos.add(nanos);
+    }
+
+    private long countUpTo(int lastBucket) {
+        long sum = 0;
+        for (LongAdder count : counts.subList(0, lastBucket + 1)) {
+            sum += count.sum();
+        }
+        return sum;
+    }
+
+    List<Meter> bind(MeterFactory meters) {
+        List<Meter> bound = new ArrayList<>();
+        // As a counter does, it samples the registry, since it holds that object only weakly.
+        bound.add(FunctionTimer.builder(
+                        meters.prefix() + "execute",
+                        meters.registry(),
+                        _ -> countUpTo(BOUND_NANOS.length - 1),
+                        _ -> totalNanos.doubleValue(),
+                        TimeUnit.NANOSECONDS)
+                .description("Commands that the state machine has executed here, whoever has submitted them.")
+                .tags(meters.tags())
+                .register(meters.registry()));
+        for (int i = 0; i < BOUND_NANOS.length; i++) {
+            int bucket = i;
+            bound.add(meters.tagged("le", secondsOf(BOUND_NANOS[i]))
+                    .counter(
+                            "execute.buckets",
+                            "Executed commands that took at most le seconds.",
+                            () -> countUpTo(bucket)));
+        }
+        return bound;
+    }
+
+    private static String secondsOf(long nanos) {
+        return nanos == Long.MAX_VALUE
+                ? "+Inf"
+                : BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+    }
+}
