@@ -21,7 +21,8 @@ class GuidesTest {
             "(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml|(?<=-->\\n```)toml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED = Pattern.compile(
             "examples/\\w+/(pom\\.xml|\\w+\\.toml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)"
-                    + "|addons/consensus-config/src/test/java/.+\\.java");
+                    + "|addons/consensus-config/src/test/java/.+\\.java"
+                    + "|it-tests/src/test/java/io/quorate/it/(CallMetrics|Traces)Test\\.java");
 
     private static List<Path> guides() throws IOException {
         return ManualPage.ofProject().stream()

@@ -2,6 +2,8 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.admin.v1.CreateNamespaceRequest;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
@@ -10,6 +12,7 @@ import io.quorate.bench.load.Poll;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.micrometer.RemoteClientMetrics;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
@@ -38,6 +41,7 @@ record MetricReference(String scrape) {
 
     private static final Pattern METRIC = Pattern.compile("(?m)^# HELP (quorate_\\w+) (.*)\\n# TYPE \\w+ (\\w+)$");
     private static final Pattern EVENTS = Pattern.compile("Events of the kind (\\w+)\\.");
+    private static final String HEADER = "| metric | type | labels | meaning |\n|---|---|---|---|\n";
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
     private interface Use {
@@ -99,14 +103,33 @@ record MetricReference(String scrape) {
         }
     }
 
+    /** Asks the admin port of an application's replica, and a registry with a remote client. */
+    static MetricReference ofAnApplication(Path directory) throws IOException, InterruptedException {
+        try (ObservedGroup group = new ObservedGroup(directory, "raft")) {
+            PrometheusMeterRegistry ofClient = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+            new RemoteClientMetrics(group.client(0)).bindTo(ofClient);
+            return new MetricReference(group.scrape(0) + ofClient.scrape());
+        }
+    }
+
+    /** The table of the metrics that another scrape lacks. An engine's counters appear over time, so it has none. */
+    String markdownBeyond(MetricReference other) {
+        return METRIC.matcher(scrape)
+                .results()
+                .filter(metric -> !metric.group(1).matches("quorate_engine_.*|.*_seconds_max")
+                        && !other.scrape.contains("# TYPE " + metric.group(1) + " "))
+                .map(this::row)
+                .sorted()
+                .collect(Collectors.joining("", HEADER, "\n"));
+    }
+
     String markdown() {
         return METRIC.matcher(scrape)
                 .results()
                 .filter(metric -> !EVENTS.matcher(metric.group(2)).matches())
                 .map(this::row)
                 .sorted()
-                .collect(Collectors.joining(
-                        "", "| metric | type | labels | meaning |\n|---|---|---|---|\n", "\n" + events()));
+                .collect(Collectors.joining("", HEADER, "\n" + events()));
     }
 
     private String events() {

@@ -44,7 +44,9 @@ class ReferenceTest {
     @Test
     void theMetricsAreThoseOfANode(@TempDir Path directory) throws IOException, InterruptedException {
         MetricReference metrics = MetricReference.ofANode(directory);
-        assertGenerated("METRICS.md", metrics.markdown());
+        MetricReference application = MetricReference.ofAnApplication(directory.resolve("application"));
+        assertGenerated(
+                "METRICS.md", metrics.markdown() + "## Only in applications\n\n" + application.markdownBeyond(metrics));
         for (String page : List.of("docs/server/RUNBOOKS.md", "docs/server/MONITORING.md", "docs/server/UPGRADE.md")) {
             assertThat(matches(page, "[`(](quorate_[a-z_]+)"))
                     .as(page)

@@ -8,7 +8,6 @@ import io.quorate.admin.page.Pages;
 import io.quorate.admin.page.Reply;
 import io.quorate.admin.page.Request;
 import io.quorate.admin.wire.Role;
-import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HostPort;
 import io.quorate.server.access.Gate;
@@ -92,13 +91,7 @@ public final class ReplicaPages implements NodeService {
     private Pages create(Function<Request, String> further, Gate ofNode) {
         Metrics own = metrics();
         Pages created = new Pages(view, gate.guard(), ofNode.guard());
-        created.add(
-                "/metrics",
-                Role.MONITOR,
-                request -> new Reply(
-                        200,
-                        "text/plain; version=0.0.4; charset=utf-8",
-                        Bytes.utf8(own.scrape() + further.apply(request))));
+        created.add("/metrics", Role.MONITOR, request -> Reply.metrics(own.scrape() + further.apply(request)));
         created.add("/top", Role.MONITOR, top::answer);
         created.add("/login", Role.MONITOR, top::logIn);
         return created;

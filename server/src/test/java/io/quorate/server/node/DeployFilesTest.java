@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -62,9 +64,10 @@ class DeployFilesTest {
         }
     }
 
-    @Test
-    void alertsFireAsTheirTestsSay() throws Exception {
-        Process process = new ProcessBuilder(ExternalProgram.PROMTOOL.require(), "test", "rules", "alerts-test.yaml")
+    @ParameterizedTest
+    @ValueSource(strings = {"alerts-test.yaml", "application-alerts-test.yaml"})
+    void alertsFireAsTheirTestsSay(String tests) throws Exception {
+        Process process = new ProcessBuilder(ExternalProgram.PROMTOOL.require(), "test", "rules", tests)
                 .directory(DEPLOY.resolve("prometheus").toFile())
                 .redirectErrorStream(true)
                 .start();
