@@ -52,9 +52,10 @@ record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<Strin
             mistakes.addAll(replicas.mistakes());
             warnings.addAll(replicas.warnings());
             if (!isAtReplica && mistakes.isEmpty()) {
-                for (MemberTables.Entry member : replicas.members()) {
-                    warnings.addAll(checkFiles(member.id(), file, environment, sets));
-                }
+                List<NodeId> members =
+                        replicas.members().stream().map(MemberTables.Entry::id).toList();
+                warnings.addAll(
+                        MemberFiles.warnings(members, member -> Mistake.of(replicas.mistakesWithFilesOf(member))));
             }
         }
         if (hasClient) {
@@ -83,20 +84,5 @@ record ApplicationCheck(List<Mistake> mistakes, List<String> warnings, Map<Strin
                         mistakes.stream().sorted(ConfigError.IN_READING_ORDER).toList()),
                 warnings.stream().distinct().toList(),
                 values);
-    }
-
-    /** Warns if a member could not use its files here. That is no mistake, since its own machine may have others. */
-    private static List<String> checkFiles(
-            NodeId member, Path file, Map<String, String> environment, List<String> sets) {
-        List<String> asMember = new ArrayList<>(sets);
-        asMember.add(ApplicationKeys.NODE + "=" + member);
-        ReplicaReading reading = new ReplicaReading(ApplicationFile.withOverrides(file, environment, asMember));
-        reading.checkOwnNode();
-        return reading.mistakes().stream()
-                .limit(1)
-                .map(mistake ->
-                        "the files of node %s are not checked; use --node %1$s on its machine, since it could not start here: %2$s"
-                                .formatted(member, mistake))
-                .toList();
     }
 }

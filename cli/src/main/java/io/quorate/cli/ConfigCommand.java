@@ -58,7 +58,9 @@ final class ConfigCommand extends BaseCommand {
             description = {
                 "Reads a config as a node would, and prints every mistake.",
                 "The config is a server's or an application's, as its keys show.",
-                "With --node it also checks the certificates, keys, tokens and users of that member.",
+                "It also reads the certificates, keys, tokens and users of each member, and warns of those"
+                        + " that are unusable on this machine.",
+                "With --node it reads only the files of that member, and their problems are mistakes.",
                 "It warns of certificates that expire within 30 days, in all files that it can read."
             },
             footer = {
@@ -102,6 +104,9 @@ final class ConfigCommand extends BaseCommand {
         if (mistakes.isEmpty()) {
             nodes.forEach(node -> ConfigFiles.nodeConfig(config, node));
             List<NodeId> checked = nodes.isEmpty() ? allNodes(config) : nodes;
+            if (nodes.isEmpty()) {
+                warnings.addAll(MemberFiles.warnings(checked, node -> NodeFiles.mistakes(config, node)));
+            }
             warnings.addAll(NodeFiles.warnings(config, checked));
             warnings.addAll(portWarnings(config, checked));
         }

@@ -200,7 +200,7 @@ class ApplicationConfigTest {
         Path shop = folder.resolve("shop");
         assertThat(Cli.run("init", shop.toString(), "--application").exit()).isZero();
         String file = shop.resolve("quorate.toml").toString();
-        assertThat(Cli.run("config", "check", file).out()).doesNotContain("not checked");
+        assertThat(Cli.run("config", "check", file).out()).doesNotContain("could not start");
 
         Files.delete(shop.resolve("tls/2.crt"));
         Files.writeString(shop.resolve("tls/3.key"), "no key");
@@ -208,8 +208,8 @@ class ApplicationConfigTest {
 
         assertThat(check.exit()).isZero();
         assertThat(check.out())
-                .contains("the files of node 2 are not checked", "2.crt", "the files of node 3", "3.key")
-                .doesNotContain("the files of node 1");
+                .contains("node 2 could not start on this machine", "2.crt", "node 3 could not", "3.key")
+                .doesNotContain("node 1 could not");
     }
 
     @Test

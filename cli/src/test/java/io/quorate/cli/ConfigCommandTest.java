@@ -126,6 +126,25 @@ class ConfigCommandTest {
     }
 
     @Test
+    void unusableFilesAreWarningsUnlessTheirNodeIsNamed() throws IOException {
+        Files.writeString(file, MEMBERS + "[transport.grpc]\ninsecure = true\n");
+        String own = "server.node_token_file=" + directory.resolve("{node}.token");
+        String shared = "server.node_token_file=" + directory.resolve("all.token");
+
+        Cli ofEach = Cli.run("config", "check", file.toString(), "--set", own);
+        assertThat(ofEach.exit()).as(ofEach.out()).isZero();
+        assertThat(ofEach.out())
+                .contains("node 1 could not start on this machine", "1.token", "node 2 could not", "2.token");
+        assertThat(Cli.run("config", "check", file.toString(), "--set", shared).out())
+                .containsOnlyOnce("could not start")
+                .contains("nodes 1, 2");
+
+        Cli ofOne = Cli.run("config", "check", file.toString(), "--set", own, "--node", "2");
+        assertThat(ofOne.exit()).isEqualTo(2);
+        assertThat(ofOne.out()).contains("mistake: ", "2.token").doesNotContain("1.token");
+    }
+
+    @Test
     void aHomeThatTheShellDidNotWriteOutIsFound() {
         Cli check = Cli.run("config", "check", "--config=~/no/such.toml");
         assertThat(check.out()).contains(System.getProperty("user.home") + "/no/such.toml");

@@ -221,6 +221,17 @@ public final class ReplicaReading {
         }
     }
 
+    /** The mistakes that there would be if a member had to use its files on this machine. Adds none to this reading. */
+    public List<ConfigError> mistakesWithFilesOf(NodeId node) {
+        ReplicaReading trial = new ReplicaReading(reading.sources());
+        for (MemberTables.Entry member : trial.members()) {
+            if (member.id().equals(node)) {
+                trial.checkNode(member, true);
+            }
+        }
+        return trial.mistakes();
+    }
+
     private void checkNode(MemberTables.Entry member, boolean readsFiles) {
         List<SettingProblem> problems = new ArrayList<>(ports.problems(member, readsFiles));
         List<CertificateValidity> certificates = new ArrayList<>(ports.certificates(member));
