@@ -83,6 +83,10 @@ class LostFolderTest {
 
             await(() -> cluster.node(1).status().failure().isPresent());
             assertNames(cluster.folder(1), cluster.node(1).status().failure());
+            assertThatThrownBy(cluster.node(1)::awaitStop)
+                    .isInstanceOfSatisfying(
+                            ConsensusException.class,
+                            thrown -> assertNames(cluster.folder(1), Optional.of(thrown.error())));
             await(() -> replica.failure().isPresent());
             assertNames(cluster.folder(1), replica.failure());
         }

@@ -68,6 +68,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                 .put("asleep", replica.getState().getAsleep())
                 .put("lag", replica.hasLag() ? replica.getLag() : null)
                 .put("bytes", replica.getState().getBytes())
+                .put("hasConcern", replica.getState().getNeedsPerson())
                 .put("problem", problem(replica).orElse(null));
     }
 

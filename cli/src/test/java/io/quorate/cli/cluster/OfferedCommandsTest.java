@@ -31,12 +31,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +64,20 @@ class OfferedCommandsTest {
     /** The commands that need a cluster's folder, and have a test of their own. */
     private static final List<String> OF_A_FOLDER = List.of(ADD, UP, RECOVER, SERVE, RENEW);
 
+    private static final Duration LOOK_PERIOD = Duration.ofMillis(200);
+
+    private static List<OfferedCommand> inSources = List.of();
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<Concern> concerns = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path folder;
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        inSources = OfferedCommand.all();
+    }
 
     @AfterEach
     void closeClient() {
@@ -88,9 +101,12 @@ class OfferedCommandsTest {
             runAllOfTheSources(Subject.SERVER, server);
 
             concerns.add(new Concern("planted", "it is late", "hurry", "quorate cluster explain"));
-            TestNodes.await(() -> Cli.run("namespace", "list", "--endpoints", nodes.address(2))
+            await(() -> Cli.run("namespace", "list", "--endpoints", nodes.address(2))
                     .out()
                     .contains("node 1: has a concern"));
+            await(() -> Cli.run("namespace", "list", "--json", "--endpoints", nodes.address(2))
+                    .out()
+                    .contains("\"hasConcern\":true"));
             String status = "quorate status --endpoints " + nodes.address(1) + " --namespace shop --plain-token";
             assertThat(runPatiently(status).out())
                     .contains("hurry: quorate cluster explain --endpoints " + nodes.address(1)
@@ -152,7 +168,7 @@ class OfferedCommandsTest {
             runAllOfTheSources(Subject.GROUP_OF_NODE, page);
 
             app.stop(3);
-            TestNodes.await(() -> get(page).contains("call ReplicaNode.replace"));
+            await(() -> get(page).contains("call ReplicaNode.replace"));
             assertThat(offers(page)).noneMatch(command -> command.startsWith(REPLACE));
 
             app.stop(2);
@@ -210,21 +226,23 @@ class OfferedCommandsTest {
                 List.of("1"),
                 "quorate kv delete ",
                 List.of("key"));
-        List<String> commands = OfferedCommand.all().stream()
+        List<String> commands = inSources.stream()
                 .filter(each -> each.isFor(subject) && !OF_A_FOLDER.contains(each.text()))
                 .map(each -> each.with(samples))
                 .distinct()
                 .sorted()
                 .toList();
         commands.forEach(command -> concerns.add(new Concern("planted", "try " + command, "run", command)));
-        TestNodes.await(() -> get(page).contains("\"3 of 3 nodes\"")
-                && lines(page, "advice").filter(OfferedCommandsTest::isPlanted).count() == commands.size());
-        List<String> offered = lines(page, "advice")
-                .filter(OfferedCommandsTest::isPlanted)
-                .map(line -> (String) line.get("command"))
-                .toList();
+        List<String> offered = new ArrayList<>();
+        await(() -> {
+            offered.clear();
+            offered.addAll(lines(page, "advice")
+                    .filter(OfferedCommandsTest::isPlanted)
+                    .map(line -> (String) line.get("command"))
+                    .toList());
+            return offered.size() == commands.size() && get(page).contains("\"3 of 3 nodes\"");
+        });
         concerns.clear();
-        assertThat(offered).hasSameSizeAs(commands);
         for (String command : offered) {
             runOnHealthyGroup(subject, command);
         }
@@ -257,10 +275,9 @@ class OfferedCommandsTest {
     }
 
     private void runWithoutQuorum(String page) throws Exception {
-        TestNodes.await(
-                () -> get(page).contains("\"state\":\"no quorum\"") && get(page).contains("\"1 of 3 nodes"));
+        await(() -> get(page).contains("\"state\":\"no quorum\"") && get(page).contains("\"1 of 3 nodes"));
         for (String command : offers(page)) {
-            Cli run = run(command);
+            Cli run = runPatiently(command);
             // The status reports by its exit code that nothing is served.
             int expected = command.startsWith("quorate status") ? ExitCode.FAILED : ExitCode.DONE;
             assertThat(run.exit()).as("%s: %s", command, run).isEqualTo(expected);
@@ -270,7 +287,7 @@ class OfferedCommandsTest {
 
     private String awaitOffer(String page, String start) {
         List<String> found = new ArrayList<>();
-        TestNodes.await(() -> found.addAll(
+        await(() -> found.addAll(
                 offers(page).stream().filter(each -> each.startsWith(start)).toList()));
         return found.getFirst();
     }
@@ -308,7 +325,7 @@ class OfferedCommandsTest {
         PrintWriter writer = new PrintWriter(output, true);
         String[] arguments = arguments(command);
         Thread node = Thread.ofPlatform().start(() -> Main.run(writer, writer, arguments));
-        TestNodes.await(() -> !node.isAlive() || output.toString().contains("cannot listen at"));
+        await(() -> !node.isAlive() || output.toString().contains("cannot listen at"));
         node.interrupt();
         node.join();
         assertThat(output.toString()).contains("node 1 cannot listen at");
@@ -329,6 +346,14 @@ class OfferedCommandsTest {
                 .toList();
         assertThat(shell.waitFor()).as(line).isZero();
         return words.stream().skip(1).toArray(String[]::new);
+    }
+
+    /** Looks seldom, since each look makes a node ask all its peers. */
+    private static void await(BooleanSupplier condition) {
+        TestNodes.await(() -> {
+            LockSupport.parkNanos(LOOK_PERIOD.toNanos());
+            return condition.getAsBoolean();
+        });
     }
 
     private static String unusedAddress() throws IOException {

@@ -134,9 +134,7 @@ class ClusterPageTest {
             namespaces.edit(1, "shop", entry -> entry.setQuotaBytes(1_000));
 
             page.await(NAMESPACES + ".textContent.includes('Namespace shop has used up its quota of 1000 bytes')");
-            assertThat(page.value(NAMESPACES + ".textContent"))
-                    .contains("needs attention")
-                    .doesNotContain("ready");
+            page.await(NAMESPACES + ".querySelector('td + td').textContent === 'needs attention'");
             fits(page, "namespaces");
             page.show(390, 900, false);
             assertThat(page.value(NAMESPACES + ".querySelector('a').getClientRects().length"))
