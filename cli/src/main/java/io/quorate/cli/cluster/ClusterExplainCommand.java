@@ -70,10 +70,14 @@ final class ClusterExplainCommand extends ClusterCommand {
                 .toList();
     }
 
-    /** A node does not know that {@code quorate up} has started it, for which one command does it all. */
+    /**
+     * A node does not know that {@code quorate up} has started it, for which one command does it all. That command is
+     * not for a namespace, which can lose its quorum while the cluster has one.
+     */
     private void print(List<String> lines) {
         String salvage = TypedName.in("'quorate cluster salvage'");
         boolean isLocal = lines.stream().anyMatch(line -> line.contains(salvage))
+                && endpoints().namespace().isEmpty()
                 && endpoints()
                         .target()
                         .ownFolder()

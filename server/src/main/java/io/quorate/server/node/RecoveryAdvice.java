@@ -166,7 +166,7 @@ public final class RecoveryAdvice {
                 .map(Member::clientAddress)
                 .filter(address -> !address.isEmpty())
                 .collect(Collectors.joining(","));
-        return command + (others.isEmpty() ? "" : " --endpoints " + others);
+        return command + (others.isEmpty() ? "" : " --endpoints " + ShellWord.of(others));
     }
 
     private String restoreAdvice() {

@@ -61,7 +61,7 @@ export function showFailure(cluster, since, failure, seenAt) {
     showAs("none", "This namespace was deleted");
   } else if (failure.status === 404 && group !== undefined) {
     showAs("warn", `${self} has closed this group`, elsewhere);
-  } else if (failure.status === 0) {
+  } else if (failure.status === 0 && namespace) {
     showAs("none", `${self} has no replica any more`, element("a", { href: "./" }, "go to a node that has one"));
   } else if ([401, 403].includes(failure.status)) {
     // A node does not tell a stranger which namespaces exist.

@@ -67,7 +67,8 @@ async function ask(path) {
   const reply = await fetch(path, options).catch(unanswered);
   const text = await reply.text().catch(unanswered);
   if (!reply.ok) {
-    throw new RequestFailure(text.trim().slice(0, 200), reply.status);
+    const reason = reply.type === "opaqueredirect" ? "the request is redirected; reload the page" : `${reply.status} ${text.trim().slice(0, 200)}`;
+    throw new RequestFailure(reason, reply.status);
   }
   return JSON.parse(text);
 }
