@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NamespacePagesTest {
 
+    private static final String COMMAND = "quorate.command";
     private static final String OPERATOR = TokenText.make("ops");
     private static final String OF_DEFAULT = TokenText.make("app");
     private static final String OF_SHOP = TokenText.make("till");
@@ -31,6 +33,11 @@ class NamespacePagesTest {
 
     @TempDir
     Path directory;
+
+    @AfterEach
+    void forgetCommand() {
+        System.clearProperty(COMMAND);
+    }
 
     @Test
     void operatorsSeeAllNamespacesAndTenantsTheirOwn() throws Exception {
@@ -42,6 +49,8 @@ class NamespacePagesTest {
                         UsersText.line(OF_DEFAULT, Role.WRITE, Optional.empty()),
                         UsersText.line(OF_SHOP, Role.ADMIN, Optional.empty())
                                 .replace(" token ", " namespace shop token ")));
+        // A path on the node's machine, which the offered commands have for the node's admins.
+        System.setProperty(COMMAND, directory.resolve("quorate").toString());
         try (TestNodes nodes = TestNodes.replicated(
                 directory,
                 3,
