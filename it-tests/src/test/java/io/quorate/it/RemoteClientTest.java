@@ -12,6 +12,8 @@ import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedFollower;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.Member;
 import io.quorate.api.NamedQuery;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -321,6 +324,36 @@ class RemoteClientTest {
 
         assertThat(gone.place()).isEqualTo(FeedPlace.after(early));
         assertThat(FeedReader.of(group.feed(gone.oldest())).upTo(late)).hasSizeGreaterThan(100);
+    }
+
+    @Test
+    void aFollowerThatBeginsNowGoesOnThroughARestartOfItsOnlyReplica() {
+        Replica replica = startAlone(Map.of());
+        RemoteGroup<String, Long> writer = connect(builder());
+        submit(writer, 3);
+        RemoteClient client =
+                parts.add(builder().timeout(Duration.ofMillis(200)).connect());
+        List<Long> results = new CopyOnWriteArrayList<>();
+        FeedFollower follower = client.typed(Codec.STRING, Codec.LONG).follow(FeedPlace.NOW, event -> {
+            if (event instanceof FeedEvent.Command<String, Long> applied) {
+                results.add(applied.result());
+            }
+        });
+        join(follower.started());
+        await(
+                "its name in the status",
+                () -> replica.admin().feedStatus().orElseThrow().readers().stream()
+                        .anyMatch(reader -> reader.name().contains("127.0.0.1:")));
+
+        submit(writer, 1);
+        replica.close();
+        startAlone(Map.of());
+        submit(writer, 1);
+
+        await("both commands", () -> results.size() >= 2);
+        assertThat(results).containsExactly(4L, 5L);
+        client.close();
+        assertThat(errorOf(follower.ended())).isInstanceOf(ConsensusError.Closed.class);
     }
 
     private static Position submit(RemoteGroup<String, Long> group, int count) {

@@ -96,9 +96,10 @@ final class RemoteCounter extends TypedStateMachine<String, Long> implements Fee
         return feedBytes;
     }
 
+    /** No more events than the heap has, where each takes far more. */
     @Override
     public long feedDiskBytesMax() {
-        return feedBytes;
+        return feedBytes / 5;
     }
 
     @Override

@@ -196,7 +196,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
      * <p>If its replica fails or lacks the next event, the feed resumes at another. It fetches only a little more than
      * its subscriber has requested. It ends with a {@link PlaceGoneException} if a replica lacks the next event, and no
      * other serves it within the client's timeout; and with {@link ConsensusError.Timeout} if none has served it for
-     * that long, after which you can subscribe again at the last place.
+     * that long, after which you can subscribe again at the last place, as {@link #follow} does.
      */
     @Override
     public Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Codec;
 import io.quorate.api.Concern;
+import io.quorate.api.FeedPlace;
+import io.quorate.api.FeedSource;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -43,6 +45,7 @@ class ApplicationPageTest {
                 UnusedPorts.find(6).stream().map(port -> "localhost:" + port).toList();
         List<Member> members = Member.voters(addresses.get(0), addresses.get(1));
         List<Replica> replicas = new ArrayList<>();
+        List<Echo> echoes = new ArrayList<>();
         try (OpenParts parts = new OpenParts();
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")))) {
             for (int id = 1; id <= 2; id++) {
@@ -51,7 +54,8 @@ class ApplicationPageTest {
                         .transport("grpc")
                         .admin(addresses.get(3 + id), Map.of("http_listen", addresses.get(1 + id)))
                         .start());
-                Replica replica = node.add(7, members, new Echo(id));
+                echoes.add(new Echo(id));
+                Replica replica = node.add(7, members, echoes.getLast());
                 replicas.add(replica);
                 Group.of(replica).addConcerns(() -> List.of(new Concern("own", "a <b>bold</b> problem", "look", "")));
             }
@@ -59,6 +63,9 @@ class ApplicationPageTest {
                 page.await(TEXT + ".includes('2 of 2 nodes') && " + TEXT + ".includes('group 7')");
                 page.await("/app version1.*app version2/.test(document.getElementById('nodes').textContent)");
                 page.await("/committed: \\d/.test(document.getElementById('plots').textContent)");
+                parts.add(replicas.getLast().typed(echoes.getLast()).follow(FeedPlace.START, event -> {}));
+                page.await("/Node 1: events after position 0, .* back, .*No reader.*Node 2: .*Reader local: up to date/"
+                        + ".test(document.getElementById('feed').textContent)");
                 page.value("document.getElementById('own').open = true");
                 page.show(1400, 900, false);
                 page.picture(Path.of("target/pages/application.png"));
@@ -118,7 +125,7 @@ class ApplicationPageTest {
         }
     }
 
-    private static final class Echo extends TypedStateMachine<String, String> {
+    private static final class Echo extends TypedStateMachine<String, String> implements FeedSource {
         private final int version;
 
         Echo(int version) {

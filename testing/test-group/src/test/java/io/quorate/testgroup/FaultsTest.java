@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedFollower;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
 import io.quorate.api.PlaceGoneException;
@@ -263,6 +264,26 @@ class FaultsTest {
             }
         }
         assertThat(seen).singleElement().isInstanceOf(ConsensusException.class);
+    }
+
+    @Test
+    void aFollowerThatBeginsNowGetsOnlyLaterCommands() throws InterruptedException {
+        BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+        try (var group = Journal.group()) {
+            join(group.client().submit("before"));
+            FeedFollower follower = group.client().follow(FeedPlace.NOW, event -> {
+                if (event instanceof FeedEvent.Command<String, Long> applied) {
+                    seen.add(applied.command());
+                }
+            });
+            join(follower.started());
+
+            for (NodeId node : group.nodes()) {
+                join(group.client().submit("c" + node));
+                assertThat(seen.take()).isEqualTo("c" + node);
+                group.restart(node);
+            }
+        }
     }
 
     @Test

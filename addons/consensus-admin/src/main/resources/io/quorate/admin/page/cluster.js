@@ -1,4 +1,4 @@
-// The verdict on the cluster, the advice, a card for each node, and the backups.
+// The verdict on the cluster, the advice, a card for each node, the backups and the feed.
 
 import { byId, element, show, showAttribute } from "./dom.js";
 import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, transport, used, withTimes } from "./words.js";
@@ -231,4 +231,20 @@ export function showBackups(backups) {
       ["last snapshot", backups.snapshotAgeMillis === null ? "none known" : ago(backups.snapshotAgeMillis)]].map(figure));
     show(byId("backups-notes"), backups.notes.map(note => element("li", {}, `${capital(note)}.`)));
   }
+}
+
+/** Shows how far back each replica's feed reaches, and how far its readers lag; nothing without a feed. */
+export function showFeed(nodes) {
+  const fed = nodes.filter(node => node.feed);
+  byId("feed").hidden = fed.length === 0;
+  show(byId("feed-nodes"), fed.map(feedOf));
+}
+
+function feedOf({ node, feed }) {
+  const stored = feed.ageMillis === null ? "none on disk" : `${duration(feed.ageMillis)} back, ${bytes(feed.diskBytes)}`;
+  const readers = feed.readers.map(({ name, lag }) => `Reader ${name}: ${lag === 0 ? "up to date" : `${count(lag, "position")} behind`}`);
+  return element("li", {}, `Node ${node}: events after position ${number(feed.oldest)}, ${stored}`,
+    feed.fetching ? "; it is fetching older ones" : null,
+    feed.problem ? element("div", { class: "bad" }, `Its disk fails: ${feed.problem}`) : null,
+    ...(readers.length === 0 ? ["No reader is connected."] : readers).map(line => element("div", { class: "note" }, line)));
 }

@@ -4,7 +4,7 @@ import { addEvents, showEvents } from "./events.js";
 import { byId } from "./dom.js";
 import { History } from "./history.js";
 import { Plot } from "./plot.js";
-import { showBackups, showFailure, showNodes, showPause, showVerdict } from "./cluster.js";
+import { showBackups, showFailure, showFeed, showNodes, showPause, showVerdict } from "./cluster.js";
 import { showNamespaces } from "./namespaces.js";
 import { showOwn } from "./own.js";
 import { showTop, showTopFailure } from "./top.js";
@@ -95,6 +95,7 @@ async function look() {
   showVerdict(cluster, namespaces);
   showNodes(cluster);
   showBackups(cluster.backups);
+  showFeed(cluster.nodes);
   showPlots();
   showOwn(asked(cluster));
   seenAt = Date.now();

@@ -68,6 +68,11 @@ class Tally extends TypedStateMachine<String, String> implements FeedSource {
     }
 
     @Override
+    public long feedDiskBytesMax() {
+        return feedBytesMax();
+    }
+
+    @Override
     public long feedBytesMax() {
         return 1 << 20;
     }
