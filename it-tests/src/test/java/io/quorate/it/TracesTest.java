@@ -33,9 +33,11 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.quorate.api.Codec;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TypedReplica;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
@@ -43,11 +45,14 @@ import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
 import io.quorate.it.ObservedGroup.Seen;
 import io.quorate.micrometer.RemoteClientMetrics;
+import io.quorate.micrometer.ReplicaMetrics;
 import io.quorate.opentelemetry.RemoteClientTraces;
 import io.quorate.opentelemetry.ReplicaTraces;
+import io.quorate.store.sqlite.SqliteStore;
 import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -306,6 +311,44 @@ class TracesTest {
             } finally {
                 channel.shutdownNow().awaitTermination(1, TimeUnit.MINUTES);
             }
+        }
+    }
+
+    @Test
+    void aStateOnDiskExecutesWithinTheTraceAndIsTimed() throws Exception {
+        try (TraceIds state = new TraceIds(folder.resolve("state.db"));
+                Replica replica = Replica.builder(
+                                NodeId.of(1), Member.voters("traced-disk"), folder.resolve("log"), state)
+                        .engine("raft")
+                        .transport("inmemory")
+                        .limits(SubmitLimits.DEFAULT.withTimeout(ObservedGroup.PATIENCE))
+                        .start()) {
+            new ReplicaTraces(telemetry).bindTo(replica);
+            MeterRegistry meters = new SimpleMeterRegistry();
+            new ReplicaMetrics(replica).bindTo(meters);
+            Span request = newRequest();
+
+            assertThat(await(within(request, () -> replica.typed(state).submit(""))))
+                    .isEqualTo(request.getSpanContext().getTraceId());
+            assertThat(pathsOf(request))
+                    .containsExactlyInAnyOrder("submit@1", "submit@1 > quorum@1", "submit@1 > execute@1");
+            assertThat(meters.get("quorate.execute")
+                            .tag("outcome", "ok")
+                            .functionTimer()
+                            .count())
+                    .isEqualTo(1);
+        }
+    }
+
+    /** Answers with the trace that it runs in, which only a group of one may do. */
+    private static final class TraceIds extends TransactionalStateMachine<String, String, Connection> {
+        TraceIds(Path file) throws IOException {
+            super(SqliteStore.open(file), Codec.STRING, Codec.STRING);
+        }
+
+        @Override
+        protected String execute(Connection db, String command) {
+            return Span.current().getSpanContext().getTraceId();
         }
     }
 
