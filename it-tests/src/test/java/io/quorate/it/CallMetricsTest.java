@@ -27,10 +27,10 @@ import io.quorate.client.RemoteGroup;
 import io.quorate.micrometer.RemoteClientMetrics;
 import io.quorate.micrometer.ReplicaMetrics;
 import io.quorate.process.UnusedPorts;
-import io.quorate.support.observe.CallListener;
+import io.quorate.support.observe.CallRecorder;
 import io.quorate.support.observe.CallTracer;
 import io.quorate.support.observe.Observers;
-import io.quorate.support.observe.Trace;
+import io.quorate.support.observe.TracePlace;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class CallMetricsTest {
             List<Observers> all = new ArrayList<>(List.of(client.observers()));
             group.replicas.forEach(each -> all.add(Observers.of(each.replica())));
             for (Observers observers : all) {
-                observers.add(throwing(CallListener.class));
+                observers.add(throwing(CallRecorder.class));
                 observers.setTracer(throwing(CallTracer.class));
             }
             assertThat(await(group.replicas.get(group.follower()).submit(""))).isEqualTo("2");
@@ -171,8 +171,8 @@ class CallMetricsTest {
     private static <T> T throwing(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    if (method.getReturnType() == Trace.class) {
-                        return throwing(Trace.class);
+                    if (method.getReturnType() == TracePlace.class) {
+                        return throwing(TracePlace.class);
                     }
                     if (method.getName().equals("equals")) {
                         return false;

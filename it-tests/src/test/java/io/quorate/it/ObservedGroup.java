@@ -62,7 +62,12 @@ final class ObservedGroup implements AutoCloseable {
     private final OpenParts parts = new OpenParts();
     private final List<Integer> ports = UnusedPorts.find(9);
 
+    /** Only node 1 can lead. */
     ObservedGroup(Path folder, String engine) throws IOException, InterruptedException {
+        this(folder, engine, false);
+    }
+
+    ObservedGroup(Path folder, String engine, boolean mayFailOver) throws IOException, InterruptedException {
         String name = "observed-" + ports.getFirst();
         List<Member> members = Member.voters(name + "-1", name + "-2", name + "-3");
         for (Member member : members) {
@@ -70,7 +75,7 @@ final class ObservedGroup implements AutoCloseable {
             Notes state = new Notes(index + 1, seen, unblocked);
             Replica replica =
                     parts.add(Replica.builder(member.id(), members, folder.resolve("node-" + member.id()), state)
-                            .engine(engine)
+                            .engine(engine, settings(engine, index == 0 || mayFailOver))
                             .transport("inmemory")
                             .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
                             .clientPort(clientAddress(index))
@@ -80,6 +85,14 @@ final class ObservedGroup implements AutoCloseable {
         }
         parts.add(() -> unblocked.complete(true));
         await(replicas.getFirst().submit("first"));
+    }
+
+    /** The timeouts are long, so that a busy machine causes no election. */
+    private static Map<String, String> settings(String engine, boolean mayLead) {
+        String priority = mayLead ? "100" : "0";
+        return engine.equals("raft")
+                ? Map.of("priority", priority, "election_timeout_min", "2s", "election_timeout_max", "2500ms")
+                : Map.of("priority", priority, "election_timeout", "2s");
     }
 
     private String address(int index) {

@@ -94,7 +94,11 @@ class TracesTest {
     private Path folder;
 
     private ObservedGroup start(String engine) throws IOException, InterruptedException {
-        ObservedGroup group = new ObservedGroup(folder, engine);
+        return start(engine, false);
+    }
+
+    private ObservedGroup start(String engine, boolean mayFailOver) throws IOException, InterruptedException {
+        ObservedGroup group = new ObservedGroup(folder, engine, mayFailOver);
         group.replicas.forEach(each -> new ReplicaTraces(telemetry, SHARED).bindTo(each.replica()));
         return group;
     }
@@ -130,7 +134,11 @@ class TracesTest {
             done.await();
             until(
                     "the command at all replicas",
-                    () -> seen(group, "block").size() == 3 && spansOf(request).size() >= 5);
+                    () -> seen(group, "block").size() == 3
+                            && spansOf(request).stream()
+                                            .filter(span -> span.getName().equals("quorate.execute"))
+                                            .count()
+                                    == 2);
 
             assertThat(await(callback).span()).isEqualTo(request.getSpanContext());
             assertThat(await(callback).log()).isEqualTo(Map.of("request", "r 1,ä", "secret", "s"));
@@ -217,7 +225,7 @@ class TracesTest {
 
     @Test
     void aRemoteCallStaysInItsTraceAcrossAFailover() throws Exception {
-        try (ObservedGroup group = start("raft")) {
+        try (ObservedGroup group = start("raft", true)) {
             int leader = group.leader();
             RemoteClient client = group.client(leader);
             new RemoteClientTraces(telemetry, Set.of("request", "secret")).bindTo(client);
@@ -255,10 +263,10 @@ class TracesTest {
 
             assertThat(await(callback).what()).as("it has run once").isEqualTo("3");
             assertThat(await(callback).span()).isEqualTo(request.getSpanContext());
+            String executed = "client submit > port submit@%d > execute@%1$d".formatted(leader + 1);
+            until(executed, () -> pathsOf(request).contains(executed));
             assertThat(pathsOf(request))
-                    .contains(
-                            "client submit > port submit@%d > quorum@%1$d".formatted(leader + 1),
-                            "client submit > port submit@%d > execute@%1$d".formatted(leader + 1))
+                    .contains("client submit > port submit@%d > quorum@%1$d".formatted(leader + 1))
                     .anyMatch(path -> path.matches("client submit > port submit@[^" + (leader + 1) + "]"));
             assertThat(spansOf(request))
                     .filteredOn(span -> span.getName().equals("quorate.client.submit"))

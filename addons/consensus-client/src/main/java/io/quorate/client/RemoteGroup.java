@@ -21,7 +21,7 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.support.TypedFeed;
-import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +93,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
         int size = Bytes.utf8(key).size();
         return size == 0 || size > SubmitLimits.KEY_BYTES_MAX
                 ? refuse(
-                        CallKind.CLIENT_SUBMIT,
+                        ObservedKind.CLIENT_SUBMIT,
                         new ConsensusError.Invalid("an idempotency key has 1 to " + SubmitLimits.KEY_BYTES_MAX
                                         + " bytes, not " + size)
                                 .asException())
@@ -102,7 +102,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
 
     private <T> CompletionStage<T> submit(String key, C command, Function<SubmitReply, T> decode) {
         return send(
-                CallKind.CLIENT_SUBMIT,
+                ObservedKind.CLIENT_SUBMIT,
                 commands,
                 command,
                 decode,
@@ -150,7 +150,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
     private <A extends @Nullable Object, T> CompletionStage<T> ask(
             QueryRequest.Builder request, NamedQuery<A, ?> query, A argument, Function<QueryReply, T> decode) {
         request.setName(query.name());
-        return send(CallKind.CLIENT_QUERY, query.arguments(), argument, decode, (bytes, call) -> {
+        return send(ObservedKind.CLIENT_QUERY, query.arguments(), argument, decode, (bytes, call) -> {
             Runnable withdraw = group.get().query(request.setArgument(bytes), call);
             call.result().whenComplete((value, failure) -> withdraw.run());
         });
@@ -158,7 +158,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
 
     /** Encodes a value on this thread, and starts a call with it on the loop. */
     private <V extends @Nullable Object, A, T> CompletionStage<T> send(
-            CallKind kind,
+            ObservedKind kind,
             Codec<V> codec,
             V value,
             Function<A, T> decode,
@@ -181,7 +181,7 @@ public final class RemoteGroup<C, R> implements TypedGroup<C, R> {
         return call.result();
     }
 
-    private <T> CompletionStage<T> refuse(CallKind kind, ConsensusException refusal) {
+    private <T> CompletionStage<T> refuse(ObservedKind kind, ConsensusException refusal) {
         observers.refuse(kind, refusal);
         return CompletableFuture.failedStage(refusal);
     }

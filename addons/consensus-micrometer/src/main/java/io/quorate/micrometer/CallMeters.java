@@ -2,9 +2,9 @@ package io.quorate.micrometer;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
-import io.quorate.support.observe.CallKind;
-import io.quorate.support.observe.CallListener;
 import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.CallRecorder;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import io.quorate.support.observe.PortLevels;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The timers of a replica, or of all groups of a node together, with the meters of its client port. Thread-safe. */
-final class CallMeters implements CallListener {
+final class CallMeters implements CallRecorder {
 
     private final MeterFactory meters;
     private final Observers observers;
@@ -69,10 +69,10 @@ final class CallMeters implements CallListener {
     }
 
     @Override
-    public void onCall(CallKind kind, CallOutcome outcome, long nanos) {
-        if (kind == CallKind.SUBMIT) {
+    public void onCall(ObservedKind kind, CallOutcome outcome, long nanos) {
+        if (kind == ObservedKind.SUBMIT) {
             submits.record(outcome, nanos);
-        } else if (kind == CallKind.READ) {
+        } else if (kind == ObservedKind.READ) {
             reads.record(outcome, nanos);
         }
     }

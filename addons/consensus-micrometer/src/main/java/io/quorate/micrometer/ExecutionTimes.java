@@ -3,7 +3,7 @@ package io.quorate.micrometer;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
-import io.quorate.support.observe.CallListener;
+import io.quorate.support.observe.CallRecorder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ExecutionTimes {
 
     private static final long[] BOUND_NANOS = {
-        CallListener.SHORT_EXECUTION_NANOS,
+        CallRecorder.SHORT_EXECUTION_NANOS,
         25_000,
         50_000,
         100_000,

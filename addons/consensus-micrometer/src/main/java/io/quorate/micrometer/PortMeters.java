@@ -1,9 +1,9 @@
 package io.quorate.micrometer;
 
 import io.micrometer.core.instrument.Meter;
-import io.quorate.support.observe.CallKind;
-import io.quorate.support.observe.CallListener;
 import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.CallRecorder;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.PortLevels;
 import io.quorate.support.session.CallerFailure;
 import java.util.ArrayList;
@@ -15,17 +15,17 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The meters of a client port. Thread-safe. */
-final class PortMeters implements CallListener {
+final class PortMeters implements CallRecorder {
 
-    private static final Map<CallKind, String> METHODS =
-            Map.of(CallKind.PORT_SUBMIT, "submit", CallKind.PORT_QUERY, "query", CallKind.PORT_OTHER, "other");
+    private static final Map<ObservedKind, String> METHODS = Map.of(
+            ObservedKind.PORT_SUBMIT, "submit", ObservedKind.PORT_QUERY, "query", ObservedKind.PORT_OTHER, "other");
 
-    private final Map<CallKind, OutcomeTimers> calls = new EnumMap<>(CallKind.class);
+    private final Map<ObservedKind, OutcomeTimers> calls = new EnumMap<>(ObservedKind.class);
     private final Map<CallerFailure.Code, LongAdder> refusals = new EnumMap<>(CallerFailure.Code.class);
     private final List<Meter> bound = new ArrayList<>();
 
     PortMeters(MeterFactory meters, PortLevels levels) {
-        for (Map.Entry<CallKind, String> method : METHODS.entrySet()) {
+        for (Map.Entry<ObservedKind, String> method : METHODS.entrySet()) {
             OutcomeTimers timers = new OutcomeTimers(
                     meters.tagged("call", method.getValue()),
                     "port.calls",
@@ -56,7 +56,7 @@ final class PortMeters implements CallListener {
     }
 
     @Override
-    public void onCall(CallKind kind, CallOutcome outcome, long nanos) {
+    public void onCall(ObservedKind kind, CallOutcome outcome, long nanos) {
         OutcomeTimers timers = calls.get(kind);
         if (timers != null) {
             timers.record(outcome, nanos);

@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quorate.client.RemoteClient;
-import io.quorate.support.observe.CallKind;
-import io.quorate.support.observe.CallListener;
 import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.CallRecorder;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,11 +43,11 @@ public final class RemoteClientMetrics implements MeterBinder, AutoCloseable {
     public void bindTo(MeterRegistry registry) {
         MeterFactory.checkLibrary();
         MeterFactory meters = new MeterFactory(registry, "quorate.client.", tags);
-        bind(meters.tagged("call", "submit"), CallKind.CLIENT_SUBMIT);
-        bind(meters.tagged("call", "query"), CallKind.CLIENT_QUERY);
+        bind(meters.tagged("call", "submit"), ObservedKind.CLIENT_SUBMIT);
+        bind(meters.tagged("call", "query"), ObservedKind.CLIENT_QUERY);
     }
 
-    private void bind(MeterFactory meters, CallKind kind) {
+    private void bind(MeterFactory meters, ObservedKind kind) {
         Calls calls = new Calls(
                 kind,
                 new OutcomeTimers(
@@ -70,16 +70,16 @@ public final class RemoteClientMetrics implements MeterBinder, AutoCloseable {
         closers.clear();
     }
 
-    private record Calls(CallKind own, OutcomeTimers timers, LongAdder retries) implements CallListener {
+    private record Calls(ObservedKind own, OutcomeTimers timers, LongAdder retries) implements CallRecorder {
         @Override
-        public void onCall(CallKind kind, CallOutcome outcome, long nanos) {
+        public void onCall(ObservedKind kind, CallOutcome outcome, long nanos) {
             if (kind == own) {
                 timers.record(outcome, nanos);
             }
         }
 
         @Override
-        public void onRetry(CallKind kind) {
+        public void onRetry(ObservedKind kind) {
             if (kind == own) {
                 retries.increment();
             }

@@ -8,11 +8,11 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.CallStep;
-import io.quorate.support.observe.Trace;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.TraceHeaders;
+import io.quorate.support.observe.TracePlace;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.slf4j.MDC;
  * @param isInCall whether this is a call or a step of one, whose IDs the MDC then shows; else it is the caller's place
  */
 record ContextTrace(ContextTracer tracer, Context context, Map<String, String> log, Span own, boolean isInCall)
-        implements Trace {
+        implements TracePlace {
 
     private static final AttributeKey<String> OUTCOME = AttributeKey.stringKey("quorate.outcome");
     private static final AttributeKey<String> ENDPOINT = AttributeKey.stringKey("quorate.endpoint");
@@ -35,7 +35,7 @@ record ContextTrace(ContextTracer tracer, Context context, Map<String, String> l
     }
 
     @Override
-    public @Nullable Trace start(CallKind call) {
+    public @Nullable TracePlace start(ObservedKind call) {
         Span span = switch (call) {
             case SUBMIT -> startSpan("quorate.submit", SpanKind.INTERNAL);
             case READ -> startSpan("quorate.read", SpanKind.INTERNAL);
@@ -51,7 +51,7 @@ record ContextTrace(ContextTracer tracer, Context context, Map<String, String> l
 
     /** The steps of a call that is not sampled only pass its context on. */
     @Override
-    public Trace start(CallStep step) {
+    public TracePlace start(CallStep step) {
         if (!Span.fromContext(context).getSpanContext().isSampled()) {
             return new ContextTrace(tracer, context, log, Span.getInvalid(), true);
         }
@@ -79,12 +79,12 @@ record ContextTrace(ContextTracer tracer, Context context, Map<String, String> l
     // The scope that it returns closes that of OpenTelemetry.
     @SuppressWarnings("MustBeClosedChecker")
     @Override
-    public Trace.Scope enter() {
+    public TracePlace.Scope enter() {
         Map<String, String> before = MDC.getCopyOfContextMap();
         boolean isEntered = false;
         try {
             setLog();
-            Trace.Scope scope = leaving(context.makeCurrent(), before);
+            TracePlace.Scope scope = leaving(context.makeCurrent(), before);
             isEntered = true;
             return scope;
         } finally {
@@ -94,7 +94,8 @@ record ContextTrace(ContextTracer tracer, Context context, Map<String, String> l
         }
     }
 
-    private static Trace.Scope leaving(io.opentelemetry.context.Scope current, @Nullable Map<String, String> before) {
+    private static TracePlace.Scope leaving(
+            io.opentelemetry.context.Scope current, @Nullable Map<String, String> before) {
         return () -> {
             try {
                 current.close();

@@ -6,8 +6,8 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.quorate.support.observe.CallTracer;
-import io.quorate.support.observe.Trace;
 import io.quorate.support.observe.TraceHeaders;
+import io.quorate.support.observe.TracePlace;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +53,13 @@ final class ContextTracer implements CallTracer {
     }
 
     @Override
-    public Trace current() {
+    public TracePlace current() {
         return ContextTrace.ofCaller(
                 this, Context.current(), Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of()));
     }
 
     @Override
-    public Trace remote(TraceHeaders headers) {
+    public TracePlace remote(TraceHeaders headers) {
         Context context = headers.traceparent().isEmpty()
                 ? Context.root()
                 : W3CTraceContextPropagator.getInstance()

@@ -37,9 +37,9 @@ import io.quorate.group.v1.SubmitRequest;
 import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.CallerFailure;
@@ -126,11 +126,11 @@ final class GroupCalls {
         return observers;
     }
 
-    static CallKind kindOf(String method) {
+    static ObservedKind kindOf(String method) {
         return switch (method) {
-            case SUBMIT -> CallKind.PORT_SUBMIT;
-            case QUERY -> CallKind.PORT_QUERY;
-            default -> CallKind.PORT_OTHER;
+            case SUBMIT -> ObservedKind.PORT_SUBMIT;
+            case QUERY -> ObservedKind.PORT_QUERY;
+            default -> ObservedKind.PORT_OTHER;
         };
     }
 
@@ -187,7 +187,7 @@ final class GroupCalls {
         CallerService service = service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
         ObservedCall observed = trace(
                 service,
-                CallKind.PORT_SUBMIT,
+                ObservedKind.PORT_SUBMIT,
                 headers,
                 request.getTraceparent(),
                 request.getTracestate(),
@@ -240,7 +240,7 @@ final class GroupCalls {
         ReadMode mode = checked(() -> modeOf(request));
         ObservedCall observed = trace(
                 service,
-                CallKind.PORT_QUERY,
+                ObservedKind.PORT_QUERY,
                 headers,
                 request.getTraceparent(),
                 request.getTracestate(),
@@ -258,7 +258,7 @@ final class GroupCalls {
     /** Begins the span of a request; null if it is not traced. The request's own fields come before gRPC's headers. */
     private static @Nullable ObservedCall trace(
             CallerService service,
-            CallKind kind,
+            ObservedKind kind,
             TraceHeaders headers,
             ByteString parent,
             ByteString state,

@@ -8,9 +8,9 @@ import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.support.Recipient;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.ObservedKind;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
         this.command = command;
         this.target = replica.callbacks().forCall();
         this.result = target.newResult();
-        this.observed = replica.observers().begin(CallKind.SUBMIT);
+        this.observed = replica.observers().begin(ObservedKind.SUBMIT);
     }
 
     /** Completes the {@link #result}. */

@@ -37,10 +37,10 @@ import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.support.OpenParts;
 import io.quorate.support.TimedJoin;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.Observed;
 import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import java.time.Duration;
 import java.util.List;
@@ -203,7 +203,7 @@ final class RunningReplica extends Replica implements Observed {
 
     /** Null if nobody observes the read. The client port observes the queries of remote callers itself. */
     private @Nullable ObservedCall beginRead() {
-        return callbacks.isCalledRemotely() ? null : observers().begin(CallKind.READ);
+        return callbacks.isCalledRemotely() ? null : observers().begin(ObservedKind.READ);
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.support.TypedFeed;
-import io.quorate.support.observe.CallKind;
+import io.quorate.support.observe.ObservedKind;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +82,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
         try {
             encoded = replica.code().get(() -> Objects.requireNonNull(state.encodeCommand(command)));
         } catch (RuntimeException e) {
-            return refusal(CallKind.SUBMIT, e);
+            return refusal(ObservedKind.SUBMIT, e);
         }
         return new Decoded<>(encoded, decode).submit(kind, key);
     }
@@ -182,7 +182,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
             bound = replica.code()
                     .get(() -> state.bindQuery(name, query.arguments().encode(argument)));
         } catch (RuntimeException e) {
-            return refusal(CallKind.READ, e);
+            return refusal(ObservedKind.READ, e);
         }
         CompletableFuture<E> encoded = read.apply(bound).toCompletableFuture();
         CompletableFuture<D> decoded = encoded.handle((answer, failure) -> {
@@ -206,7 +206,7 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     /** Fails a call whose command or argument was not accepted. */
-    private <D> CompletionStage<D> refusal(CallKind kind, RuntimeException thrown) {
+    private <D> CompletionStage<D> refusal(ObservedKind kind, RuntimeException thrown) {
         Throwable cause = FutureFailure.of(thrown);
         ConsensusException invalid =
                 cause instanceof ConsensusException known && known.error() instanceof ConsensusError.Invalid

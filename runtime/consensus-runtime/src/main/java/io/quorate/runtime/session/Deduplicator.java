@@ -60,7 +60,7 @@ final class Deduplicator {
     private final boolean areRowsCompared;
 
     private final ReplicatedContext context;
-    private final Executions executions;
+    private final ObservedExecutions executions;
 
     /**
      * The group's time, which is the latest timestamp of any applied command; 0 until the first session is opened or
@@ -76,12 +76,16 @@ final class Deduplicator {
 
     /** For a state that belongs to no replica. */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
-        this(machine, rows, listener, onBlank, Executions.unobserved(machine));
+        this(machine, rows, listener, onBlank, ObservedExecutions.unobserved(machine));
     }
 
     /** @param onBlank receives the position of each blank command, a no-op that the state machine does not see */
     Deduplicator(
-            StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank, Executions executions) {
+            StateMachine machine,
+            SessionRows rows,
+            Listener listener,
+            LongConsumer onBlank,
+            ObservedExecutions executions) {
         this.executions = executions;
         boolean isTyped = machine instanceof AbstractTypedStateMachine<?, ?>;
         this.areRowsCompared = machine instanceof DurableStateMachine && !isTyped;
@@ -102,7 +106,7 @@ final class Deduplicator {
         return context;
     }
 
-    Executions executions() {
+    ObservedExecutions executions() {
         return executions;
     }
 

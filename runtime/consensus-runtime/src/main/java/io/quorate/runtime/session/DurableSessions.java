@@ -161,7 +161,7 @@ final class DurableSessions implements StateMachine {
     }
 
     private Bytes execute(Decision decision) {
-        Executions executions = deduplicator.executions();
+        ObservedExecutions executions = deduplicator.executions();
         executions.beginBatch();
         try {
             return executions.isObserved() ? executions.apply(decision, state::execute) : state.execute(decision);

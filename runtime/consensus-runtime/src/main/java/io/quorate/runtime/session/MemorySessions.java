@@ -81,7 +81,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
 
     /** Only a typed state machine can end a batch, so any other gets one decision at a time. */
     private List<Bytes> applyToState(List<Decision> decisions, long bytesMax) {
-        Executions executions = deduplicator.executions();
+        ObservedExecutions executions = deduplicator.executions();
         if (state instanceof TypedStateMachine<?, ?> typed) {
             return typed.applyUntilResultsReach(bytesMax, decisions, executions.isObserved() ? executions : null);
         }

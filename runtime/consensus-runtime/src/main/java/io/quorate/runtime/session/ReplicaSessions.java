@@ -162,7 +162,7 @@ public final class ReplicaSessions implements AutoCloseable {
         this.observers = new Observers(context.self().value(), context.group());
         this.traces = new TracedCommands(observers, lanes, limits.timeout());
         this.deduplicator =
-                new Deduplicator(state, rows, own, firstBlank::set, new Executions(state, observers, traces));
+                new Deduplicator(state, rows, own, firstBlank::set, new ObservedExecutions(state, observers, traces));
         if (!lanes.hasThreads()) {
             deduplicator.keys().heap().detach();
         }

@@ -27,7 +27,7 @@
  *       {@code ResultGate} lets them wait for room. {@code CallerSessions} applies their sessions, which
  *       {@code CallerIds} and {@code SessionTickets} tie to a user. {@link ClientAddresses} tells where they can call,
  *       and {@code CallerShare} leaves room for the application.
- *   <li>Timers and traces: {@code Executions} observes each command that is executed, within the trace that
+ *   <li>Timers and traces: {@code ObservedExecutions} observes each command that is executed, within the trace that
  *       {@code TracedCommands} has kept for it.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link SnapshotTime}.
  *   <li>Applying a log without a replica, in tests: {@link StandaloneState}. A test that watches a state on disk does

@@ -6,14 +6,14 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.ManualLanes;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.CallStep;
 import io.quorate.support.observe.CallTracer;
 import io.quorate.support.observe.ObservedCall;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
-import io.quorate.support.observe.Trace;
 import io.quorate.support.observe.TraceHeaders;
+import io.quorate.support.observe.TracePlace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ class TracedCommandsTest {
 
     @Test
     void aFollowerKeepsTheTraceFromTheLeadersAnswerToItsOwnExecution() {
-        ObservedCall call = observers.begin(CallKind.SUBMIT);
+        ObservedCall call = observers.begin(ObservedKind.SUBMIT);
         traces.onForwarded(SESSION, TracedCommands.add(List.of(), 1, call), NodeId.of(2));
         traces.onOutcomes(Run.of(SESSION, 1, RESULT));
         assertThat(traces.take(SESSION, 1)).isSameAs(call);
@@ -91,29 +91,29 @@ class TracedCommandsTest {
     }
 
     /** Stands for every span, and notes how they end. */
-    private final class Spans implements CallTracer, Trace {
+    private final class Spans implements CallTracer, TracePlace {
         @Override
-        public Trace current() {
+        public TracePlace current() {
             return this;
         }
 
         @Override
-        public Trace remote(TraceHeaders headers) {
+        public TracePlace remote(TraceHeaders headers) {
             return this;
         }
 
         @Override
-        public Trace start(CallKind call) {
+        public TracePlace start(ObservedKind call) {
             return this;
         }
 
         @Override
-        public Trace start(CallStep step) {
+        public TracePlace start(CallStep step) {
             return this;
         }
 
         @Override
-        public Trace.Scope enter() {
+        public TracePlace.Scope enter() {
             return () -> {};
         }
 

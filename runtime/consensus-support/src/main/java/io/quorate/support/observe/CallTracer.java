@@ -4,8 +4,8 @@ package io.quorate.support.observe;
 public interface CallTracer {
 
     /** The context of this thread. */
-    Trace current();
+    TracePlace current();
 
     /** The context that another process has sent. Headers that cannot be read count as absent. */
-    Trace remote(TraceHeaders headers);
+    TracePlace remote(TraceHeaders headers);
 }

@@ -18,21 +18,22 @@ public final class ObservedCall {
     private final Observers observers;
 
     /** Null unless it is timed. */
-    private final @Nullable CallKind timed;
+    private final @Nullable ObservedKind timed;
 
     private final long startNanos;
 
     /** The context of the thread that has made the call; null unless it is traced, and was made in this process. */
-    private final @Nullable Trace caller;
+    private final @Nullable TracePlace caller;
 
     /** Null unless it is traced. */
-    private final @Nullable Trace span;
+    private final @Nullable TracePlace span;
 
     // Only HAS_ENDED uses it, which spares each call an object.
     @SuppressWarnings("UnusedVariable")
     private volatile boolean hasEnded;
 
-    ObservedCall(Observers observers, @Nullable CallKind timed, @Nullable Trace caller, @Nullable Trace span) {
+    ObservedCall(
+            Observers observers, @Nullable ObservedKind timed, @Nullable TracePlace caller, @Nullable TracePlace span) {
         this.observers = observers;
         this.timed = timed;
         this.startNanos = timed == null ? 0 : System.nanoTime();
@@ -54,7 +55,7 @@ public final class ObservedCall {
 
     /** Begins a step of this call at the replica that has these observers. */
     public ObservedCall begin(CallStep step, Observers at) {
-        Trace parent = span;
+        TracePlace parent = span;
         return new ObservedCall(at, null, null, parent == null ? null : at.start(() -> parent.start(step)));
     }
 
@@ -64,9 +65,9 @@ public final class ObservedCall {
         return headers == null ? TraceHeaders.NONE : headers;
     }
 
-    /** As {@link Trace#note}. */
+    /** As {@link TracePlace#note}. */
     public void note(String name, long value) {
-        Trace own = span;
+        TracePlace own = span;
         if (own != null) {
             observers.run(() -> own.note(name, value));
         }
@@ -74,11 +75,11 @@ public final class ObservedCall {
 
     /** Reports that a remote client sends this call again. */
     public void onRetry(String endpoint) {
-        CallKind kind = timed;
+        ObservedKind kind = timed;
         if (kind != null) {
             observers.tell(listener -> listener.onRetry(kind));
         }
-        Trace own = span;
+        TracePlace own = span;
         if (own != null) {
             observers.run(() -> own.onRetry(endpoint));
         }
@@ -86,7 +87,7 @@ public final class ObservedCall {
 
     /** Runs code with this span as the current one. */
     public <T extends @Nullable Object> T within(Supplier<T> code) {
-        Trace.Scope scope = enter(span);
+        TracePlace.Scope scope = enter(span);
         try {
             return code.get();
         } finally {
@@ -120,7 +121,7 @@ public final class ObservedCall {
         if (timed != null) {
             observers.onCall(timed, outcome, System.nanoTime() - startNanos);
         }
-        Trace own = span;
+        TracePlace own = span;
         if (own != null) {
             observers.run(() -> own.end(outcome));
         }
@@ -134,7 +135,7 @@ public final class ObservedCall {
 
     /** Runs callbacks in the context that the caller had. */
     public void asCaller(Runnable callbacks) {
-        Trace.Scope scope = enter(caller);
+        TracePlace.Scope scope = enter(caller);
         try {
             callbacks.run();
         } finally {
@@ -168,11 +169,11 @@ public final class ObservedCall {
         return failure == null ? CallOutcome.ofAnswer(answer) : CallOutcome.ofFailure(failure);
     }
 
-    private Trace.@Nullable Scope enter(@Nullable Trace context) {
+    private TracePlace.@Nullable Scope enter(@Nullable TracePlace context) {
         return context == null ? null : observers.ask(context::enter);
     }
 
-    private void leave(Trace.@Nullable Scope scope) {
+    private void leave(TracePlace.@Nullable Scope scope) {
         if (scope != null) {
             observers.run(scope::close);
         }

@@ -23,7 +23,7 @@ public final class Observers {
     /** The node of a remote client, or the group of what serves all groups. */
     public static final int NONE = -1;
 
-    private static final CallListener[] NO_LISTENERS = {};
+    private static final CallRecorder[] NO_LISTENERS = {};
 
     private final int node;
     private final int group;
@@ -32,7 +32,7 @@ public final class Observers {
 
     // The array is replaced, never changed.
     @SuppressWarnings("VolatileArrayField")
-    private volatile CallListener[] listeners = NO_LISTENERS;
+    private volatile CallRecorder[] listeners = NO_LISTENERS;
 
     private volatile @Nullable CallTracer tracer;
     private volatile @Nullable Observers whole;
@@ -55,12 +55,12 @@ public final class Observers {
 
     // ---- for observers ----
 
-    public synchronized void add(CallListener listener) {
-        listeners = Stream.concat(Stream.of(listeners), Stream.of(listener)).toArray(CallListener[]::new);
+    public synchronized void add(CallRecorder listener) {
+        listeners = Stream.concat(Stream.of(listeners), Stream.of(listener)).toArray(CallRecorder[]::new);
     }
 
-    public synchronized void remove(CallListener listener) {
-        listeners = Stream.of(listeners).filter(each -> !each.equals(listener)).toArray(CallListener[]::new);
+    public synchronized void remove(CallRecorder listener) {
+        listeners = Stream.of(listeners).filter(each -> !each.equals(listener)).toArray(CallRecorder[]::new);
     }
 
     /** Replaces an earlier tracer. */
@@ -99,14 +99,14 @@ public final class Observers {
     }
 
     /** Begins a call in the context of this thread. Returns null if nobody observes it. */
-    public @Nullable ObservedCall begin(CallKind kind) {
+    public @Nullable ObservedCall begin(ObservedKind kind) {
         CallTracer found = tracer();
         boolean isTimed = isTimed();
         if (found == null && !isTimed) {
             return null;
         }
-        Trace caller = found == null ? null : ask(found::current);
-        Trace span = caller == null ? null : start(() -> caller.start(kind));
+        TracePlace caller = found == null ? null : ask(found::current);
+        TracePlace span = caller == null ? null : start(() -> caller.start(kind));
         if (span == null) {
             return isTimed ? new ObservedCall(this, kind, null, null) : null;
         }
@@ -114,30 +114,31 @@ public final class Observers {
     }
 
     /** Traces a call of another process, but does not time it. Returns null if it is not traced. */
-    public @Nullable ObservedCall join(CallKind kind, TraceHeaders headers) {
+    public @Nullable ObservedCall join(ObservedKind kind, TraceHeaders headers) {
         CallTracer found = tracer();
-        Trace span = found == null ? null : start(() -> found.remote(headers).start(kind));
+        TracePlace span =
+                found == null ? null : start(() -> found.remote(headers).start(kind));
         return span == null ? null : new ObservedCall(this, null, null, span);
     }
 
     /** Stands for a call at another replica, so that steps here join its trace. Returns null if none are traced. */
     public @Nullable ObservedCall join(TraceHeaders headers) {
         CallTracer found = tracer();
-        Trace remote = found == null ? null : ask(() -> found.remote(headers));
+        TracePlace remote = found == null ? null : ask(() -> found.remote(headers));
         return remote == null ? null : new ObservedCall(this, null, null, remote);
     }
 
     /** Reports a call that has failed before it could begin. */
-    public void refuse(CallKind kind, Throwable failure) {
+    public void refuse(ObservedKind kind, Throwable failure) {
         ObservedCall call = begin(kind);
         if (call != null) {
             call.end(CallOutcome.ofFailure(failure));
         }
     }
 
-    public void onCall(CallKind kind, CallOutcome outcome, long nanos) {
+    public void onCall(ObservedKind kind, CallOutcome outcome, long nanos) {
         for (Observers each = this; each != null; each = each.whole) {
-            for (CallListener listener : each.listeners) {
+            for (CallRecorder listener : each.listeners) {
                 try {
                     listener.onCall(kind, outcome, nanos);
                 } catch (Throwable e) {
@@ -163,9 +164,9 @@ public final class Observers {
         }
     }
 
-    void tell(Consumer<CallListener> news) {
+    void tell(Consumer<CallRecorder> news) {
         for (Observers each = this; each != null; each = each.whole) {
-            for (CallListener listener : each.listeners) {
+            for (CallRecorder listener : each.listeners) {
                 run(() -> news.accept(listener));
             }
         }
@@ -173,8 +174,8 @@ public final class Observers {
 
     /** Starts a span that says where it runs. */
     @Nullable
-    Trace start(Supplier<@Nullable Trace> starter) {
-        Trace span = ask(starter);
+    TracePlace start(Supplier<@Nullable TracePlace> starter) {
+        TracePlace span = ask(starter);
         if (span != null && node != NONE) {
             run(() -> span.note("quorate.node", node));
         }

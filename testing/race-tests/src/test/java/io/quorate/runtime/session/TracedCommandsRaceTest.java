@@ -8,13 +8,13 @@ import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.QueuedLanes;
-import io.quorate.support.observe.CallKind;
 import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.CallStep;
 import io.quorate.support.observe.CallTracer;
+import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
-import io.quorate.support.observe.Trace;
 import io.quorate.support.observe.TraceHeaders;
+import io.quorate.support.observe.TracePlace;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -41,31 +41,31 @@ class TracedCommandsRaceTest {
     }
 
     /** Stands for every span, and counts their ends. */
-    private static final class Spans implements CallTracer, Trace {
+    private static final class Spans implements CallTracer, TracePlace {
         final AtomicInteger ended = new AtomicInteger();
 
         @Override
-        public Trace current() {
+        public TracePlace current() {
             return this;
         }
 
         @Override
-        public Trace remote(TraceHeaders headers) {
+        public TracePlace remote(TraceHeaders headers) {
             return this;
         }
 
         @Override
-        public Trace start(CallKind call) {
+        public TracePlace start(ObservedKind call) {
             return this;
         }
 
         @Override
-        public Trace start(CallStep step) {
+        public TracePlace start(CallStep step) {
             return this;
         }
 
         @Override
-        public Trace.Scope enter() {
+        public TracePlace.Scope enter() {
             return () -> {};
         }
 

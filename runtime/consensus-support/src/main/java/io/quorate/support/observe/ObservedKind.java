@@ -1,7 +1,7 @@
 package io.quorate.support.observe;
 
 /** What is timed from its beginning to its {@link CallOutcome}. */
-public enum CallKind {
+public enum ObservedKind {
     /** A command that the application submits at its own replica. */
     SUBMIT,
     /** A read or a named query that the application makes at its own replica. */

@@ -4,8 +4,8 @@ import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
-import io.quorate.support.observe.CallListener;
 import io.quorate.support.observe.CallOutcome;
+import io.quorate.support.observe.CallRecorder;
 import io.quorate.support.observe.CallStep;
 import io.quorate.support.observe.ObservedCall;
 import io.quorate.support.observe.Observers;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The clock is read once for each command, whose end is the beginning of the next. Short commands that succeed are
  * reported together, when their batch ends.
  */
-final class Executions implements BiFunction<Decision, Function<Decision, Bytes>, Bytes> {
+final class ObservedExecutions implements BiFunction<Decision, Function<Decision, Bytes>, Bytes> {
 
     private final Observers observers;
     private final boolean isTyped;
@@ -43,15 +43,15 @@ final class Executions implements BiFunction<Decision, Function<Decision, Bytes>
     private int shortCount;
     private long shortNanos;
 
-    Executions(StateMachine state, Observers observers, @Nullable TracedCommands traces) {
+    ObservedExecutions(StateMachine state, Observers observers, @Nullable TracedCommands traces) {
         this.observers = observers;
         this.isTyped = state instanceof AbstractTypedStateMachine<?, ?>;
         this.traces = traces;
     }
 
     /** For a state that belongs to no replica. */
-    static Executions unobserved(StateMachine state) {
-        return new Executions(state, new Observers(Observers.NONE, Observers.NONE), null);
+    static ObservedExecutions unobserved(StateMachine state) {
+        return new ObservedExecutions(state, new Observers(Observers.NONE, Observers.NONE), null);
     }
 
     /** The first of these decisions is this call. Those that are executed with it have the next sequence numbers. */
@@ -154,7 +154,7 @@ final class Executions implements BiFunction<Decision, Function<Decision, Bytes>
         long now = System.nanoTime();
         long nanos = now - lastNanos;
         lastNanos = now;
-        if (outcome == CallOutcome.OK && nanos <= CallListener.SHORT_EXECUTION_NANOS) {
+        if (outcome == CallOutcome.OK && nanos <= CallRecorder.SHORT_EXECUTION_NANOS) {
             shortCount += count;
             shortNanos += nanos;
         } else {

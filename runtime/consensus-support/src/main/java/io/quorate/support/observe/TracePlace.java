@@ -3,7 +3,7 @@ package io.quorate.support.observe;
 import org.jspecify.annotations.Nullable;
 
 /** A place in a trace, with the logging context that belongs to it. Thread-safe. */
-public interface Trace {
+public interface TracePlace {
 
     /** Gives a thread back the context that it had before {@link #enter}. */
     interface Scope {
@@ -12,10 +12,10 @@ public interface Trace {
 
     /** Starts a call's span below this place. Returns null if the call has no context that is worth carrying. */
     @Nullable
-    Trace start(CallKind call);
+    TracePlace start(ObservedKind call);
 
     /** Starts a step's span below this place. */
-    Trace start(CallStep step);
+    TracePlace start(CallStep step);
 
     /** Makes this the context of the current thread, in place of the one that it has. */
     Scope enter();
