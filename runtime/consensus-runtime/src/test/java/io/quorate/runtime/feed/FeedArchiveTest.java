@@ -209,7 +209,7 @@ class FeedArchiveTest {
 
         feed.endAll(new ConsensusError.Diverged(5, Bytes.utf8("own"), Bytes.utf8("other")));
         apply(6, 6);
-        assertThat(disk.afterPowerLoss().list()).isEmpty();
+        assertThat(disk.list()).isEmpty();
     }
 
     @Test
