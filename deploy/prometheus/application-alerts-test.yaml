@@ -58,6 +58,8 @@ tests:
         values: 0+1000x30
       - series: 'quorate_execute_seconds_sum{job="shop",instance="a",outcome="ok"}'
         values: 0+6x30
+      - series: 'quorate_feed_failing{job="shop",instance="a"}'
+        values: 0x30
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 25m
@@ -118,6 +120,8 @@ tests:
         values: 0+1000x30
       - series: 'quorate_execute_seconds_sum{job="shop",instance="a",outcome="ok"}'
         values: 0+55x30
+      - series: 'quorate_feed_failing{job="shop",instance="a"}'
+        values: 1x30
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 25m
@@ -132,6 +136,7 @@ tests:
           - { labels: '{alertname="QuorateApplicationSubmitsAreSlow"}', value: 1 }
           - { labels: '{alertname="QuorateApplicationRequestsAreSlow"}', value: 1 }
           - { labels: '{alertname="QuorateApplicationExecuteIsBusy"}', value: 1 }
+          - { labels: '{alertname="QuorateApplicationFeedIsFailing"}', value: 1 }
           - { labels: '{alertname="QuorateApplicationDiskIsSlow"}', value: 1 }
 
   - name: a node with every trouble, whose groups execute side by side

@@ -92,8 +92,7 @@ groups:
           runbook: docs/library/METRICS.md#alerts
       - alert: QuorateApplicationExecuteIsBusy
         expr: >-
-          sum by (job, instance) (rate({__name__=~"quorate_(node_)?execute_seconds_sum"}[5m])) > 0.8
-          and on (job, instance) quorate_running
+          sum by (job, instance) (rate(quorate_execute_seconds_sum[5m])) > 0.8
         for: 10m
         labels:
           severity: warning
@@ -109,4 +108,13 @@ groups:
           severity: warning
         annotations:
           summary: "More than 1 % of the syncs of {{ $labels.instance }} take over 0.1 s"
+          runbook: docs/library/METRICS.md#alerts
+      - alert: QuorateApplicationFeedIsFailing
+        expr: >-
+          {__name__=~"quorate_(node_)?feed_failing"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The new events of a feed of {{ $labels.instance }} do not reach its disk"
           runbook: docs/library/METRICS.md#alerts

@@ -15,6 +15,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.FeedFollower;
+import io.quorate.api.FeedPlace;
 import io.quorate.api.Member;
 import io.quorate.api.NamedQuery;
 import io.quorate.api.NodeId;
@@ -88,6 +90,10 @@ class CallMetricsTest {
             assertThat(executed(meters, "ok")).isEqualTo(501);
             assertThat(executed(meters, "rejected")).isEqualTo(1);
             assertThat(executedWithin(meters, "+Inf")).isEqualTo(501);
+            assertThat(meters.get("quorate.execute.buckets").functionCounters())
+                    .as("an objective names the same bounds as for a timer")
+                    .map(bucket -> bucket.getId().getTag("le"))
+                    .contains("0.05", "0.5", "1.0", "2.5", "10.0");
             assertThat(executedWithin(meters, "0.025"))
                     .as("the slow command does not hide in its batch")
                     .isBetween(400.0, 500.0);
@@ -134,6 +140,10 @@ class CallMetricsTest {
                     .isEqualTo(1);
             assertThat(sum(meters, "quorate.port.connections")).isPositive();
             until("the session at all members", () -> sum(meters, "quorate.port.sessions") == 3);
+            FeedFollower follower = remote.follow(FeedPlace.NOW, _ -> {});
+            until("the feed at one port", () -> sum(meters, "quorate.port.feeds") == 1);
+            follower.close();
+            until("the end of the feed", () -> sum(meters, "quorate.port.feeds") == 0);
             client.close();
             until(
                     "the end of the session",

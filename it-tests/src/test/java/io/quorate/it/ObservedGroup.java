@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.quorate.api.Codec;
+import io.quorate.api.FeedSource;
 import io.quorate.api.Member;
 import io.quorate.api.NamedQuery;
 import io.quorate.api.Replica;
@@ -88,7 +89,7 @@ final class ObservedGroup implements AutoCloseable {
     }
 
     /** The timeouts are long, so that a busy machine causes no election. */
-    private static Map<String, String> settings(String engine, boolean mayLead) {
+    static Map<String, String> settings(String engine, boolean mayLead) {
         String priority = mayLead ? "100" : "0";
         return engine.equals("raft")
                 ? Map.of("priority", priority, "election_timeout_min", "2s", "election_timeout_max", "2500ms")
@@ -148,7 +149,7 @@ final class ObservedGroup implements AutoCloseable {
     }
 
     /** Counts its commands. It rejects {@code bad}, takes 30 ms for {@code slow}, and waits in {@code block}. */
-    static final class Notes extends TypedStateMachine<String, String> {
+    static final class Notes extends TypedStateMachine<String, String> implements FeedSource {
 
         private final int node;
         private final List<Seen> seen;

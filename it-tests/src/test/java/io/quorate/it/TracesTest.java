@@ -294,8 +294,9 @@ class TracesTest {
                         request);
                 Span caller = Span.wrap(SpanContext.create(
                         TRACE, "b7ad6b7169203331", TraceFlags.getSampled(), TraceState.getDefault()));
-                assertThat(pathsOf(caller))
-                        .contains("port submit@%d > forward@%1$d > execute@%d".formatted(follower + 1, leader + 1));
+                // The follower may execute the command, and answer, before the leader has.
+                String executed = "port submit@%d > forward@%1$d > execute@%d".formatted(follower + 1, leader + 1);
+                until(executed, () -> pathsOf(caller).contains(executed));
 
                 for (ByteString bad : List.of(
                         ByteString.copyFromUtf8("00-x"),
@@ -371,6 +372,7 @@ class TracesTest {
                 ReplicaNode node =
                         parts.add(ReplicaNode.builder(member.id(), members, folder.resolve("node-" + member.id()))
                                 .engine("raft")
+                                .engineSettings("raft", ObservedGroup.settings("raft", nodes.isEmpty()))
                                 .transport("inmemory")
                                 .limits(SubmitLimits.DEFAULT.withTimeout(ObservedGroup.PATIENCE))
                                 .start());

@@ -5,10 +5,12 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
 import io.quorate.support.observe.CallRecorder;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,24 +20,12 @@ import java.util.stream.Stream;
  */
 final class ExecutionTimes {
 
-    private static final long[] BOUND_NANOS = {
-        CallRecorder.SHORT_EXECUTION_NANOS,
-        25_000,
-        50_000,
-        100_000,
-        250_000,
-        500_000,
-        1_000_000,
-        2_500_000,
-        5_000_000,
-        10_000_000,
-        25_000_000,
-        100_000_000,
-        250_000_000,
-        1_000_000_000,
-        10_000_000_000L,
-        Long.MAX_VALUE
-    };
+    /** Those of the timers, and three shorter ones. */
+    private static final long[] BOUND_NANOS = LongStream.concat(
+                    LongStream.of(CallRecorder.SHORT_EXECUTION_NANOS, 25_000, 50_000, Long.MAX_VALUE),
+                    MeterFactory.BUCKETS.stream().mapToLong(Duration::toNanos))
+            .sorted()
+            .toArray();
 
     private final List<LongAdder> counts =
             Stream.generate(LongAdder::new).limit(BOUND_NANOS.length).toList();
@@ -82,9 +72,12 @@ final class ExecutionTimes {
         return bound;
     }
 
+    /** A whole number has a decimal place, as in the buckets of a timer. */
     private static String secondsOf(long nanos) {
-        return nanos == Long.MAX_VALUE
-                ? "+Inf"
-                : BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+        if (nanos == Long.MAX_VALUE) {
+            return "+Inf";
+        }
+        BigDecimal seconds = BigDecimal.valueOf(nanos, 9).stripTrailingZeros();
+        return seconds.setScale(Math.max(1, seconds.scale())).toPlainString();
     }
 }

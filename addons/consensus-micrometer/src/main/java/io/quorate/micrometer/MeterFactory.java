@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
 
     /** The bounds of the buckets of each timer, which are also those of the server's calls. */
-    private static final List<Duration> BUCKETS = LongStream.of(
+    static final List<Duration> BUCKETS = LongStream.of(
                     100,
                     250,
                     500,
