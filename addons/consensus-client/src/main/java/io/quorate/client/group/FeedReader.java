@@ -45,6 +45,12 @@ public final class FeedReader {
     /** The endpoints that have said that the place is gone, or turned the client away, since the last reply. */
     private final Set<String> lacking = new HashSet<>();
 
+    /** The endpoints that have refused the stream for a reason of their own, since the last reply. */
+    private final Set<String> refusing = new HashSet<>();
+
+    /** The refusal of a replica that may hold the next entry, but is overloaded; null if there is none. */
+    private @Nullable Failure overload;
+
     /** The oldest place of the replicas that lack the next entry; null if none has said so. */
     private @Nullable FeedPlace gone;
 
@@ -116,7 +122,9 @@ public final class FeedReader {
         resumption.onReply(!entries.isEmpty());
         requested--;
         gone = null;
+        overload = null;
         lacking.clear();
+        refusing.clear();
         if (entries.isEmpty()) {
             request();
             return;
@@ -154,7 +162,10 @@ public final class FeedReader {
         }
 
         boolean goesOn = resumption.failOver();
-        if (gone != null && (!goesOn || lacking.containsAll(calls.routes().endpoints()))) {
+        if (!goesOn && overload != null) {
+            end(calls.exceptionOf(overload));
+        } else if (gone != null
+                && (!goesOn || lacking.containsAll(calls.routes().endpoints()))) {
             end(new PlaceGoneException(FeedPlace.parse(request.getAfter()), gone));
         } else if (goesOn) {
             cancelTimer = host.after(resumption.retryAtNanos() - host.nanoTime(), this::open);
@@ -163,13 +174,23 @@ public final class FeedReader {
         }
     }
 
-    /** A replica of release 0.6.0 refuses {@link FeedPlace#NOW} as invalid, and another may know it. */
+    /**
+     * Notes a refusal, and returns whether another replica may yet serve the feed. This one may be overloaded, or of
+     * release 0.6.0, which refuses {@link FeedPlace#NOW} as invalid.
+     */
     private boolean mayPassOver(Failure failure) {
-        return request.getAfter().equals(FeedPlace.NOW.toString())
-                && failure.cause() instanceof CallerFailure answer
-                && answer.code() == CallerFailure.Code.INVALID
-                && lacking.add(resumption.endpoint())
-                && !lacking.containsAll(calls.routes().endpoints());
+        if (!(failure.cause() instanceof CallerFailure answer)) {
+            return false;
+        }
+        if (answer.code() == CallerFailure.Code.OVERLOADED) {
+            overload = failure;
+        } else if (answer.code() != CallerFailure.Code.INVALID
+                || !request.getAfter().equals(FeedPlace.NOW.toString())) {
+            return false;
+        }
+        refusing.add(resumption.endpoint());
+        return calls.routes().endpoints().stream()
+                .anyMatch(other -> !refusing.contains(other) && !lacking.contains(other));
     }
 
     void end(RuntimeException failure) {

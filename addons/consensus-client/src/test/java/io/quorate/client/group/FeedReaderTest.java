@@ -3,6 +3,7 @@ package io.quorate.client.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
@@ -35,10 +36,40 @@ class FeedReaderTest {
         SERVES,
         GONE,
         BREAKS,
+        OVERLOADED,
+        INVALID,
         SILENT
     }
 
     private final ScriptedHost host = new ScriptedHost();
+    private String after = START;
+
+    @Test
+    void overloadedReplicaIsPassedOver() {
+        assertThat(follow(Answer.OVERLOADED, Answer.SERVES)).isEqualTo("b");
+    }
+
+    @Test
+    void placeIsNotGoneWhileAnOverloadedReplicaMayHaveIt() {
+        assertThat(follow(Answer.OVERLOADED, Answer.GONE, Answer.BREAKS))
+                .isInstanceOfSatisfying(
+                        ConsensusException.class,
+                        failure -> assertThat(failure.error()).isInstanceOf(ConsensusError.Overloaded.class));
+    }
+
+    @Test
+    void nowWaitsForTheOnlyReplicaThatKnowsIt() {
+        after = FeedPlace.NOW.toString();
+        assertThat(follow(Answer.INVALID, Answer.INVALID, Answer.BREAKS, Answer.INVALID, Answer.INVALID, Answer.SERVES))
+                .isEqualTo("c");
+    }
+
+    @Test
+    void nowIsRefusedAtOnceIfNoReplicaKnowsIt() {
+        after = FeedPlace.NOW.toString();
+        assertThat(follow(Answer.INVALID)).isInstanceOf(ConsensusException.class);
+        assertThat(host.streams).isEqualTo(3);
+    }
 
     @Test
     void replicaThatFailsOnceIsAskedAgainBeforeThePlaceCountsAsGone() {
@@ -104,7 +135,7 @@ class FeedReaderTest {
                                 warning -> {}),
                         OptionalInt.empty(),
                         TIMEOUT),
-                FeedRequest.newBuilder().setAfter(START),
+                FeedRequest.newBuilder().setAfter(after),
                 sink,
                 ended -> {});
         reader.request();
@@ -187,6 +218,8 @@ class FeedReaderTest {
                             .build());
                 case GONE -> listener.onFailure(CallerFailure.placeGone("gone", FeedPlace.parse(START)));
                 case BREAKS -> listener.onFailure(NoAnswer.broken(endpoint, "refused", false));
+                case OVERLOADED -> listener.onFailure(CallerFailure.of(new ConsensusError.Overloaded("feeds", 1)));
+                case INVALID -> listener.onFailure(CallerFailure.refused(CallerFailure.Code.INVALID, "no place"));
                 case SILENT -> {}
             }
         }
