@@ -28,6 +28,9 @@ final class RetryingFollower<C, R> implements FeedFollower {
     private volatile boolean isClosed;
     private volatile Flow.@Nullable Subscription subscription;
 
+    /** The first event of {@link FeedPlace#NOW} until it is handled, since no later subscription has it. */
+    private volatile @Nullable FeedEvent<C, R> first;
+
     /** The attempts that have failed since the last event. Guarded by this. */
     private int failures;
 
@@ -46,12 +49,21 @@ final class RetryingFollower<C, R> implements FeedFollower {
         return this;
     }
 
-    /** Pauses on the subscriber's thread, which may block. A new subscription then tells if the replica has stopped. */
-    private void retry(Throwable failure) {
+    /**
+     * Subscribes anew, which also tells if the replica has stopped. A failure first causes a pause on the subscriber's
+     * thread, during which the old subscription keeps the reader and its lag in the status.
+     */
+    private void retry(@Nullable Throwable failure) {
         try {
-            pause(failure);
+            try {
+                if (failure != null) {
+                    pause(failure);
+                }
+            } finally {
+                Objects.requireNonNull(subscription).cancel();
+            }
             if (!isClosed) {
-                feed.apply(place).subscribe(new Attempt());
+                feed.apply(first == null ? place : FeedPlace.NOW).subscribe(new Attempt());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -124,24 +136,31 @@ final class RetryingFollower<C, R> implements FeedFollower {
         }
 
         @Override
-        public void onNext(FeedEvent<C, R> event) {
+        public void onNext(FeedEvent<C, R> given) {
             Flow.Subscription live = Objects.requireNonNull(subscription);
             if (place.equals(FeedPlace.NOW)) {
                 // A retry must not begin at a later "now".
-                place = event.place();
+                first = given;
+                place = given.place();
                 started.complete(place);
             }
+            FeedEvent<C, R> event = Objects.requireNonNullElse(first, given);
             try {
                 synchronized (RetryingFollower.this) {
-                    if (!isClosed) {
-                        handler.onEvent(event);
-                        place = event.place();
-                        failures = 0;
-                        live.request(1);
+                    if (isClosed) {
+                        return;
                     }
+                    handler.onEvent(event);
+                    first = null;
+                    place = event.place();
+                    failures = 0;
+                }
+                if (place.equals(given.place())) {
+                    live.request(1);
+                } else {
+                    retry(null);
                 }
             } catch (Exception e) {
-                live.cancel();
                 retry(e);
             } catch (Error e) {
                 live.cancel();

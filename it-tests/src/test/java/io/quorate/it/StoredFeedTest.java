@@ -137,6 +137,27 @@ class StoredFeedTest {
     }
 
     @Test
+    void aFirstEventThatFailsComesAgainAndNothingAfterItIsSkipped() throws Exception {
+        try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
+            Journal journal = newJournal(1);
+            TypedReplica<String, String> replica =
+                    nodes.node(1).add(1, nodes.members(1), journal).typed(journal);
+            List<FeedEvent<String, String>> seen = new CopyOnWriteArrayList<>();
+            try (FeedFollower follower = replica.follow(FeedPlace.NOW, event -> {
+                seen.add(event);
+                if (seen.size() == 1) {
+                    join(replica.submit("meanwhile"));
+                    throw new IOException("failed on purpose");
+                }
+            })) {
+                await("the command", () -> seen.stream().anyMatch(FeedEvent.Command.class::isInstance));
+
+                assertThat(seen.subList(0, 2)).containsOnly(new FeedEvent.Advance<>(join(follower.started())));
+            }
+        }
+    }
+
+    @Test
     void aFollowerBeginsNowRepeatsWhatHasFailedAndEndsWhenItsPlaceIsGone() throws Exception {
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Journal journal = newJournal(1);

@@ -79,7 +79,11 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
         }
     }
 
-    private synchronized void onSourceEnded(Boot<?, ?, ?> boot, Throwable failure) {
+    private synchronized void onSourceEnded(Source ended, Throwable failure) {
+        if (ended.isCancelled) {
+            return;
+        }
+        Boot<?, ?, ?> boot = ended.boot;
         sources.remove(boot.replica());
         if (!boot.isRunning()) {
             // A replica that has refused an earlier place may hold this one.
@@ -140,9 +144,7 @@ final class MergedFeed extends SerialSubscription<FeedEvent<Bytes, Bytes>> {
 
         @Override
         public void onError(Throwable failure) {
-            if (!isCancelled) {
-                onSourceEnded(boot, failure);
-            }
+            onSourceEnded(this, failure);
         }
 
         @Override
