@@ -59,6 +59,9 @@ public final class Feed implements ReplicaPositions.Listener {
     /** Wakes the readers, so that their number costs the apply thread nothing. */
     private volatile Executor waker = Runnable::run;
 
+    /** Null before the start. */
+    private volatile @Nullable ReaderPace pace;
+
     private final AtomicBoolean isWakeQueued = new AtomicBoolean();
     private volatile boolean mayHaveInitialData;
     private volatile boolean sharesHeap;
@@ -183,6 +186,7 @@ public final class Feed implements ReplicaPositions.Listener {
     /** Takes its share of the process's heap until {@link #close}, unless it is simulated. */
     public void start(Lanes lanes) {
         waker = lanes::loop;
+        pace = new ReaderPace(lanes);
         if (isKept && lanes.hasThreads()) {
             sharesHeap = true;
             FeedHeap.OF_PROCESS.add(ring);
@@ -272,6 +276,9 @@ public final class Feed implements ReplicaPositions.Listener {
             if (archive != null && index > archivedIndex) {
                 archiveUpTo(archive, index);
             }
+            if (pace != null) {
+                pace.onApplied(batch);
+            }
             ring.append(batch, index);
             clearBatch();
             wakeReaders();
@@ -339,7 +346,8 @@ public final class Feed implements ReplicaPositions.Listener {
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor,
             ReplicaPositions positions) {
-        FeedSubscription subscription = new FeedSubscription(this, positions, subscriber, executor, request.remoteName);
+        FeedSubscription subscription =
+                new FeedSubscription(this, pace, positions, subscriber, executor, request.remoteName);
         subscriptions.add(subscription);
         if (!isKept) {
             subscription.end(NO_FEED.asException());
@@ -425,7 +433,7 @@ public final class Feed implements ReplicaPositions.Listener {
             archive.discard();
         }
         if (error instanceof ConsensusError.Closed) {
-            tellAll(subscription -> subscription.endAfterItems(error.asException()));
+            tellAll(subscription -> subscription.endAfterHeap(error.asException()));
         } else {
             tellAll(subscription -> subscription.end(error.asException()));
         }

@@ -13,6 +13,7 @@ import io.quorate.runtime.feed.SegmentReader.Cursor;
 import io.quorate.runtime.feed.SegmentReader.Page;
 import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.support.SerialSubscription;
+import io.quorate.support.session.CallerFailure;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -43,6 +44,9 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
     /** What the disk has answered, until {@link #next} takes it. */
     private volatile @Nullable Page arrived;
 
+    /** Null for a reader that never yields to commands, as when the replica closes. */
+    private volatile ReaderPace.@Nullable Account account;
+
     // Only next() uses the following fields.
     private Iterator<Entry> page = Collections.emptyIterator();
     private Cursor cursor = Cursor.NONE;
@@ -50,12 +54,14 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
 
     FeedSubscription(
             Feed feed,
+            @Nullable ReaderPace pace,
             ReplicaPositions positions,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor,
             @Nullable String remoteName) {
         super(subscriber, executor);
         this.feed = feed;
+        this.account = pace == null ? null : pace.open(this::onNews);
         this.positions = positions;
         this.remoteName = remoteName;
     }
@@ -106,12 +112,25 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
         return feed.oldest().place(positions::at);
     }
 
+    /** Ends the subscription after the events that need no disk. */
+    void endAfterHeap(Throwable error) {
+        account = null;
+        endAfterItems(error);
+    }
+
     @Override
     protected @Nullable FeedEvent<Bytes, Bytes> next() {
+        ReaderPace.Account paced = account;
+        if (paced != null && paced.isPaused()) {
+            return null;
+        }
         Entry after = place;
         Entry next = after == null || owesPlace ? after : nextAfter(after);
         if (next == null) {
             return null;
+        }
+        if (paced != null) {
+            paced.charge(next);
         }
         owesPlace = false;
         place = next.withoutEvent();
@@ -141,17 +160,23 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
         return next;
     }
 
-    /** A remote reader does not wait for the peers, since it can go to them itself. */
+    /** A remote reader does not wait for the peers, since it can go to them itself, or come again. */
     private void readDisk(Entry after) {
         isReading = true;
         feed.read(after, cursor, remoteName == null).whenComplete((read, failure) -> {
             if (failure != null) {
                 end(FutureFailure.of(failure));
             } else if (read.entries().isEmpty()) {
-                // The gap may have been filled this moment.
+                // In this order, since the gap may be filled this moment.
+                boolean mayCome = remoteName != null && feed.isFetching();
                 Entry oldest = feed.oldest();
                 if (oldest.isAfter(after)) {
-                    end(new PlaceGoneException(after.place(positions::at), oldest.place(positions::at)));
+                    end(
+                            mayCome
+                                    ? CallerFailure.refused(
+                                            CallerFailure.Code.UNAVAILABLE,
+                                            "the replica is still fetching the feed from its peers")
+                                    : new PlaceGoneException(after.place(positions::at), oldest.place(positions::at)));
                     return;
                 }
             }

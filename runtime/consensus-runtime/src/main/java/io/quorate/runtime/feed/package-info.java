@@ -2,7 +2,7 @@
  * The implementation of {@link io.quorate.api.Replica#feed}. Internal.
  *
  * <p>Begin at {@link Feed}. It takes each command and timer as an {@link Entry} where the sessions execute it. Each
- * {@link FeedSubscription} reads at its own pace.
+ * {@link FeedSubscription} reads on its own, and yields to commands by the {@link ReaderPace}.
  *
  * <ul>
  *   <li>The heap: a {@link FeedRing} has the latest events. The rings of a process share a {@link FeedHeap}.
