@@ -62,6 +62,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-micrometer</artifactId>
     </dependency>
     <dependency>
@@ -81,6 +85,11 @@
       <artifactId>jmh-core</artifactId>
     </dependency>
     <!-- Found by name at run time. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-admin</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>kv-rocksdb</artifactId>

@@ -133,7 +133,7 @@ public class FeedBench {
     }
 
     /** Adds up the lengths of its commands. */
-    private static class Sum extends TypedStateMachine<String, Long> {
+    static class Sum extends TypedStateMachine<String, Long> {
 
         private long total;
 
