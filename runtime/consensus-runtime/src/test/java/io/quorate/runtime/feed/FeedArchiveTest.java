@@ -3,16 +3,22 @@ package io.quorate.runtime.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Decision;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.runtime.host.ManualLanes;
 import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.peer.HandDelivered;
+import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.HistoryNames;
 import io.quorate.runtime.position.ReplicaPositions;
@@ -23,12 +29,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +54,7 @@ class FeedArchiveTest {
     private TestDisk disk = new TestDisk();
     private String owner = "own";
     private long diskBytesMax = 8_000;
+    private @Nullable String remoteName;
     private ManualLanes lanes;
     private Feed feed;
     private ReplicaPositions positions;
@@ -127,7 +136,9 @@ class FeedArchiveTest {
             @Override
             public void onComplete() {}
         };
-        feed.subscribe(FeedPlace.after(positions.at(index)), subscriber, lanes::loop, positions);
+        Feed.Request request =
+                new Feed.Request(FeedPlace.after(positions.at(index)), remoteName, CompletableFuture::new);
+        feed.subscribe(request, subscriber, lanes::loop, positions);
         lanes.runAll();
         return List.copyOf(read);
     }
@@ -145,6 +156,27 @@ class FeedArchiveTest {
         boot(2);
         apply(3, 3);
         assertThat(readAfter(0)).containsExactly("a", "x.1", "y.0", "c3");
+    }
+
+    @Test
+    void aRemoteReadersPlaceIsGoneOnlyOnceTheReplicaHasAskedItsPeers() {
+        boot(5);
+        remoteName = "reader";
+        NodeId self = NodeId.of(1);
+        ManualLanes asking = new ManualLanes();
+        HandDelivered transport = new HandDelivered(self, new HashMap<>(), (channel, envelope) -> false);
+        PeerCalls calls = new PeerCalls(new PeerCalls.Route(new ClusterId("test"), self, transport, 1), asking, 0);
+        feed.connect(
+                new FeedPeers(self, () -> Membership.initial(Member.voters("alone")), calls, asking, transport), 5);
+        apply(6, 8);
+        assertThat(readAfter(0)).containsExactly("the replica is still fetching the feed from its peers");
+
+        for (int turn = 0; turn < 10; turn++) {
+            asking.pass(SECOND_NANOS);
+            asking.runAll();
+            lanes.runAll();
+        }
+        assertThat(readAfter(0)).containsExactly("gone");
     }
 
     @Test
