@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  */
 public interface GroupAdmin {
 
-    /** How long {@link #add}, {@link #promote} and {@link #replace} wait for a node to catch up. */
+    /** How long {@link #add}, {@link #promote} and {@link #replace} wait for a node to catch up or fetch more feed. */
     Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
     /**

@@ -112,6 +112,33 @@ class StoredFeedTest {
     }
 
     @Test
+    void aLearnerVotesOnlyOnceItHasFetchedTheFeed() throws Exception {
+        Map<String, String> thin = Map.of("reconnect_max", "200ms", "transfer_bytes_per_second", "64KiB");
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "thrift", b -> b.transport("thrift", thin))) {
+            List.of(1, 2, 3).forEach(id -> group.start(id, journals.computeIfAbsent(id, any -> new Forgetful())));
+            for (int i = 0; i < 70; i++) {
+                join(at(group, 1).submit("c".repeat(2_000)));
+            }
+            group.stop(3);
+            Folders.remove(group.folder(3));
+            join(group.replica(1).admin().demote(NodeId.of(3)));
+            group.start(3, new Forgetful());
+            join(group.replica(1).admin().promote(NodeId.of(3)));
+
+            assertThat(group.replica(3).admin().feedStatus().orElseThrow().oldest())
+                    .isZero();
+        }
+    }
+
+    /** Its snapshot arrives long before its feed. */
+    private static final class Forgetful extends FedJournal {
+        @Override
+        protected String execute(String command) {
+            return "";
+        }
+    }
+
+    @Test
     void aGroupOfANodeTakesItsFeedAlongAndDeletesItWhenItEnds() throws IOException {
         try (NodeCluster nodes = new NodeCluster(folder, 2, "inmemory", b -> b)) {
             Journal first = newJournal(1);

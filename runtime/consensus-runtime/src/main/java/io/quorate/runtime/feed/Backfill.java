@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.runtime.peer.Download;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
@@ -11,8 +12,10 @@ import io.quorate.runtime.poll.Alarm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +55,7 @@ final class Backfill {
     private boolean isRequested;
     private boolean isClosed;
     private int fruitlessRounds;
+    private long fetchedSegments;
 
     Backfill(FeedArchive archive, FeedPeers peers, LongSupplier applied) {
         this.archive = archive;
@@ -70,6 +74,16 @@ final class Backfill {
         isRequested = true;
         alarm.ringWithin(0);
         return settled;
+    }
+
+    /** Moves the position over a gap, and looks for that, so that nobody takes the feed for settled in between. */
+    synchronized void requestAfter(Runnable skip) {
+        skip.run();
+        request();
+    }
+
+    synchronized long fetchedSegments() {
+        return fetchedSegments;
     }
 
     synchronized boolean isSettled() {
@@ -130,6 +144,7 @@ final class Backfill {
     }
 
     private synchronized void onFetched() {
+        fetchedSegments++;
         fruitlessRounds = 0;
     }
 
@@ -140,18 +155,31 @@ final class Backfill {
     }
 
     private final class Round {
-        private final Queue<NodeId> unasked = new ArrayDeque<>();
+        /** Those without a connection come last. */
+        private final Deque<NodeId> unasked = new ArrayDeque<>();
+
+        private final Set<NodeId> unconnected = new HashSet<>();
+
+        /** Whether a peer with a feed on disk has given all that it has. */
+        private boolean hasAnswer;
 
         /** Whether each peer so far has said what it has. */
         private boolean isConclusive;
 
         Round() {
+            for (PeerLink link : peers.transport().links()) {
+                if (!link.connected()) {
+                    unconnected.add(link.peer());
+                }
+            }
             for (Member member : peers.members().get().members()) {
                 if (member.id().equals(peers.self())) {
                     // A replica that is joining may not know the members yet.
                     isConclusive = true;
+                } else if (unconnected.contains(member.id())) {
+                    unasked.addLast(member.id());
                 } else {
-                    unasked.add(member.id());
+                    unasked.addFirst(member.id());
                 }
             }
         }
@@ -162,6 +190,9 @@ final class Backfill {
                             (gaps, failure) -> {
                                 if (failure != null || gaps.isEmpty() || unasked.isEmpty()) {
                                     endRound(failure == null && (gaps.isEmpty() || isConclusive));
+                                } else if (hasAnswer && unconnected.contains(unasked.element())) {
+                                    // Each group of a lost node would else wait for that node in every round.
+                                    pass(false);
                                 } else {
                                     ask(unasked.element(), gaps);
                                 }
@@ -184,7 +215,10 @@ final class Backfill {
                                         .isPresent()) {
                                     fetch(peer, offer.segment().get());
                                 } else {
-                                    pass(offer.applied() >= gaps.getFirst().to());
+                                    boolean isCurrent =
+                                            offer.applied() >= gaps.getFirst().to();
+                                    hasAnswer |= isCurrent;
+                                    pass(isCurrent);
                                 }
                             },
                             lanes::loop);

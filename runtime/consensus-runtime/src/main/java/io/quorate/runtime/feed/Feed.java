@@ -171,16 +171,20 @@ public final class Feed implements ReplicaPositions.Listener {
     }
 
     /** The last index that this replica has applied. */
-    public long end() {
+    long end() {
         return ring.end();
     }
 
     /**
-     * Whether a member has applied an index, and has all events up to it that its peers can give it. Only then may it
-     * take the place of another.
+     * Asks whether a member has applied what this replica has now, and has all of those events that its peers can give
+     * it. Only then may it take the place of another.
+     *
+     * @param onProgress runs when the member has fetched more since its last answer
      */
-    public CompletionStage<Boolean> isSettledAt(NodeId member, long index) {
-        return exchange == null ? CompletableFuture.completedStage(true) : exchange.isSettledAt(member, index);
+    public Supplier<CompletionStage<Boolean>> readinessOf(NodeId member, Runnable onProgress) {
+        return exchange == null
+                ? () -> CompletableFuture.completedStage(true)
+                : exchange.readinessOf(member, onProgress);
     }
 
     /** Takes its share of the process's heap until {@link #close}, unless it is simulated. */
@@ -291,11 +295,14 @@ public final class Feed implements ReplicaPositions.Listener {
         archivedIndex = index;
         if (archive != null) {
             archive.skipTo(index);
-            // Before the position is visible too, so that nobody takes the replica for complete in between.
+        }
+        if (exchange != null) {
+            exchange.backfill().requestAfter(() -> ring.restartAt(index));
+        } else {
+            ring.restartAt(index);
+            // The feed may have been connected meanwhile.
             lookForGaps();
         }
-        ring.restartAt(index);
-        lookForGaps();
         wakeReaders();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.runtime.feed;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.peer.PeerCalls;
@@ -7,7 +8,9 @@ import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The calls between the feeds of a group, at one replica. Thread-safe. */
 final class FeedExchange {
@@ -31,7 +34,8 @@ final class FeedExchange {
         calls.serve(FeedMessages.SETTLED, (from, request) -> {
             boolean isSettled =
                     applied.getAsLong() >= Fields.read(request, DataInputStream::readLong) && backfill.isSettled();
-            return CompletableFuture.completedStage(Fields.write(out -> out.writeBoolean(isSettled)));
+            return CompletableFuture.completedStage(
+                    new FeedMessages.Settled(isSettled, backfill.fetchedSegments()).encode());
         });
     }
 
@@ -39,15 +43,21 @@ final class FeedExchange {
         return backfill;
     }
 
-    /** As {@link Feed#isSettledAt}. */
-    CompletionStage<Boolean> isSettledAt(NodeId member, long index) {
-        return calls.call(
-                        member,
-                        FeedMessages.SETTLED,
-                        Fields.write(out -> out.writeLong(index)),
-                        Backfill.ANSWER_TIMEOUT)
-                .thenApply(answer -> Fields.read(answer, DataInputStream::readBoolean))
-                // A member without a feed on disk does not serve the topic.
-                .exceptionally(failure -> PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid);
+    /** As {@link Feed#readinessOf}. */
+    Supplier<CompletionStage<Boolean>> readinessOf(NodeId member, Runnable onProgress) {
+        Bytes index = Fields.write(out -> out.writeLong(applied.getAsLong()));
+        AtomicLong fetched = new AtomicLong();
+        return () -> calls.call(member, FeedMessages.SETTLED, index, Backfill.ANSWER_TIMEOUT)
+                .thenApply(FeedMessages.Settled::decode)
+                .handle((answer, failure) -> {
+                    if (failure != null) {
+                        // A member without a feed on disk does not serve the topic.
+                        return PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid;
+                    }
+                    if (fetched.getAndSet(answer.segments()) < answer.segments()) {
+                        onProgress.run();
+                    }
+                    return answer.isSettled();
+                });
     }
 }

@@ -28,9 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class FeedFiles {
     private static final long SEGMENT_BYTES_MAX = 8 << 20;
 
-    /** A segment has at most this share of the feed's size and age, so dropping one loses little. */
+    /** Where space is short, segments still get this size, since each file has a cost of its own. */
+    private static final long SEGMENT_BYTES_SHORT = 16 << 10;
+
+    /** A segment has at most this share of the feed's size, age and spare space, so dropping one loses little. */
     private static final int SEGMENTS_MIN = 16;
 
+    /** The feeds of a node together write at most this much without a look at the free space. */
     private static final long SPACE_CHECK_BYTES = 1 << 20;
 
     /** What a sync covers. */
@@ -63,6 +67,9 @@ final class FeedFiles {
     private long replayedMillis = Long.MAX_VALUE;
 
     private long uncheckedBytes;
+
+    /** The spare space of the disk at the last look. */
+    private long spare = Long.MAX_VALUE;
 
     FeedFiles(FeedFolder folder, long bytesMax, long ageMillisMax, Consumer<String> onDamage) {
         this.folder = folder;
@@ -157,8 +164,10 @@ final class FeedFiles {
                 && block.millis() - last.firstMillis() < ageMillisMax / SEGMENTS_MIN;
     }
 
+    /** The last segments never give way, so those of a thousand feeds together must be small beside the spare space. */
     long segmentBytes() {
-        return Math.min(SEGMENT_BYTES_MAX, bytesMax / SEGMENTS_MIN);
+        long fitting = Math.clamp(folder.space().shareOf(spare) / SEGMENTS_MIN, SEGMENT_BYTES_SHORT, SEGMENT_BYTES_MAX);
+        return Math.min(fitting, bytesMax / SEGMENTS_MIN);
     }
 
     private Segment begin(Block first) {
@@ -170,11 +179,11 @@ final class FeedFiles {
     /** Drops old segments while the disk is short of space. It spares the last one, which may be written next. */
     private void makeRoom(long needed, boolean mustCheck) throws IOException {
         uncheckedBytes += needed;
-        if (!mustCheck && uncheckedBytes < SPACE_CHECK_BYTES) {
+        if (!mustCheck && uncheckedBytes < folder.space().shareOf(SPACE_CHECK_BYTES)) {
             return;
         }
         uncheckedBytes = 0;
-        long spare = disk().spareBytes();
+        spare = disk().spareBytes();
         while (segments.size() > 1 && (spare < needed || folder.space().mustShrink(bytes, spare))) {
             dropOldest();
             spare = disk().spareBytes();
@@ -191,6 +200,10 @@ final class FeedFiles {
             return;
         }
         makeRoom(blocks.remaining(), true);
+        if (offered.to() <= floor) {
+            // Newer events have just given way, and these would lie behind a gap.
+            return;
+        }
         Segment own = new Segment(
                 ++lastNumber,
                 owner,

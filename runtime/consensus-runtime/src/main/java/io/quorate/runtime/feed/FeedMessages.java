@@ -15,7 +15,7 @@ final class FeedMessages {
     /** Takes a {@link Chunk}, and gives bytes of a segment's file. */
     static final String CHUNK = "feed-chunk";
 
-    /** Takes an index. Gives whether the peer has applied that, and has fetched all events that it can get. */
+    /** Takes an index, and gives a {@link Settled}. */
     static final String SETTLED = "feed-settled";
 
     private static final int GAPS_MAX = 256;
@@ -74,6 +74,23 @@ final class FeedMessages {
 
         static Chunk decode(Bytes bytes) {
             return Fields.read(bytes, in -> new Chunk(in.readLong(), in.readLong(), in.readLong()));
+        }
+    }
+
+    /**
+     * @param isSettled whether the peer has applied the index, and has fetched all events that it can get
+     * @param segments how many it has fetched since its start
+     */
+    record Settled(boolean isSettled, long segments) {
+        Bytes encode() {
+            return Fields.write(out -> {
+                out.writeBoolean(isSettled);
+                out.writeLong(segments);
+            });
+        }
+
+        static Settled decode(Bytes bytes) {
+            return Fields.read(bytes, in -> new Settled(in.readBoolean(), in.readLong()));
         }
     }
 

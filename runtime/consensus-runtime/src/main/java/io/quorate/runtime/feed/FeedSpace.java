@@ -17,6 +17,11 @@ public final class FeedSpace {
         feeds.addAndGet(count);
     }
 
+    /** One feed's part of an amount that all share. */
+    long shareOf(long bytes) {
+        return bytes / Math.max(1, feeds.get());
+    }
+
     void addStored(long bytes) {
         storedBytes.addAndGet(bytes);
     }
@@ -27,7 +32,7 @@ public final class FeedSpace {
      */
     boolean mustShrink(long feedBytes, long spareBytes) {
         long total = storedBytes.get();
-        return total > spareBytes && feedBytes >= total / Math.max(1, feeds.get());
+        return total > spareBytes && feedBytes >= shareOf(total);
     }
 
     void addQueued(long bytes) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -101,9 +102,12 @@ public final class Administration {
     private CompletionStage<Membership> promoteAfter(CompletionStage<?> before, NodeId node) {
         CompletableFuture<ContactWatch> contact =
                 before.thenApply(done -> newWatch()).toCompletableFuture();
-        Supplier<CompletionStage<Boolean>> isReady = group.layer().readinessOf(node);
+        AtomicLong progressNanos = new AtomicLong(polls.nanoTime());
+        Supplier<CompletionStage<Boolean>> isReady =
+                group.layer().readinessOf(node, () -> progressNanos.set(polls.nanoTime()));
         return polls.until(
                 GroupAdmin.CATCH_UP_TIMEOUT,
+                progressNanos::get,
                 () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch, isReady)),
                 () -> timeout(
                         GroupAdmin.CATCH_UP_TIMEOUT,

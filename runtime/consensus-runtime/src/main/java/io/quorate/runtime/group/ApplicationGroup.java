@@ -339,9 +339,8 @@ public final class ApplicationGroup implements AutoCloseable {
         }
 
         @Override
-        public Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner) {
-            long index = sessions.feed().end();
-            return () -> sessions.feed().isSettledAt(learner, index);
+        public Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner, Runnable onProgress) {
+            return sessions.feed().readinessOf(learner, onProgress);
         }
 
         @Override

@@ -63,8 +63,12 @@ public final class Group implements AutoCloseable {
             return List.of();
         }
 
-        /** Asks whether a learner has all that the layer keeps beside the log, as of this call. */
-        default Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner) {
+        /**
+         * Asks whether a learner has all that the layer keeps beside the log, as of this call.
+         *
+         * @param onProgress runs when the learner has got more of that
+         */
+        default Supplier<CompletionStage<Boolean>> readinessOf(NodeId learner, Runnable onProgress) {
             return () -> CompletableFuture.completedStage(true);
         }
 

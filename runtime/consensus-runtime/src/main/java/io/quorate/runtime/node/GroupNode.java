@@ -426,12 +426,13 @@ public final class GroupNode implements AutoCloseable {
     public void remove(int group) {
         changing(group, () -> {
             failRepair(group, invalid("group " + group + " was removed"));
-            node.catalog().remove(group);
-            restores.refresh(group);
-            node.backups().ifPresent(scheduler -> scheduler.remove(group));
+            // First, since nothing would delete the feed of a group that the catalog has forgotten.
             if (node.control().hasThreads()) {
                 deleteFeed(group);
             }
+            node.catalog().remove(group);
+            restores.refresh(group);
+            node.backups().ifPresent(scheduler -> scheduler.remove(group));
             return true;
         });
     }

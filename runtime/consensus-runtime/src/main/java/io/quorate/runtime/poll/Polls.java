@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -77,9 +78,18 @@ public final class Polls implements AutoCloseable {
      */
     public <T> CompletableFuture<T> until(
             Duration timeout, Supplier<CompletionStage<Optional<T>>> attempt, Supplier<ConsensusException> timedOut) {
-        long deadline = nanoTime() + timeout.toNanos();
+        long startNanos = nanoTime();
+        return until(timeout, () -> startNanos, attempt, timedOut);
+    }
+
+    /** The same, with a timeout that counts from a time which may move, such as that of the last progress. */
+    public <T> CompletableFuture<T> until(
+            Duration timeout,
+            LongSupplier sinceNanos,
+            Supplier<CompletionStage<Optional<T>>> attempt,
+            Supplier<ConsensusException> timedOut) {
         return start(() -> attempt.get().thenApply(value -> {
-            if (value.isEmpty() && nanoTime() - deadline >= 0) {
+            if (value.isEmpty() && nanoTime() - sinceNanos.getAsLong() >= timeout.toNanos()) {
                 throw timedOut.get();
             }
             return value;

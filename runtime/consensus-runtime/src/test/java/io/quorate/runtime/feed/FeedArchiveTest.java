@@ -52,6 +52,7 @@ class FeedArchiveTest {
                     + "0000000161000000000000000200000001ffffffff000000017800000000000000027fffffffffffffff0000000179";
 
     private TestDisk disk = new TestDisk();
+    private int otherFeeds;
     private String owner = "own";
     private long diskBytesMax = 8_000;
     private @Nullable String remoteName;
@@ -74,9 +75,9 @@ class FeedArchiveTest {
                 Duration.ofSeconds(1),
                 1,
                 feed);
-        feed.keepIn(
-                new FeedFolder(() -> disk, new FeedSpace(), () -> List.of(owner), () -> given.nanoTime() / 1_000_000),
-                given);
+        FeedSpace space = new FeedSpace();
+        space.addFeeds(otherFeeds);
+        feed.keepIn(new FeedFolder(() -> disk, space, () -> List.of(owner), () -> given.nanoTime() / 1_000_000), given);
         feed.onRestored(index);
     }
 
@@ -327,6 +328,21 @@ class FeedArchiveTest {
         int operations = disk.operations();
         lanes.pass(Duration.ofDays(9).toNanos());
         assertThat(disk.operations()).isEqualTo(operations);
+    }
+
+    @Test
+    void oneOfAThousandFeedsKeepsOnlySmallSegmentsAndSoonNoticesAFullDisk() {
+        otherFeeds = 999;
+        diskBytesMax = 4L << 30;
+        disk.spareBytes = 256 << 20;
+        boot(0);
+        apply(1, 1_000);
+        assertThat(disk.list()).hasSizeGreaterThan(2);
+
+        disk.spareBytes = 0;
+        apply(1_001, 1_030);
+        assertThat(status().problem()).isPresent();
+        assertThat(status().diskBytes()).isLessThan(17 << 10);
     }
 
     @Test
