@@ -53,6 +53,7 @@ import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -272,6 +273,36 @@ class TracesTest {
                     .filteredOn(span -> span.getName().equals("quorate.client.submit"))
                     .singleElement()
                     .satisfies(span -> assertThat(span.getEvents()).isNotEmpty());
+        }
+    }
+
+    @Test
+    void theWaitForASessionShowsInTheSpanOfAClientsFirstCommand() throws Exception {
+        try (ObservedGroup group = start("raft")) {
+            int leader = group.leader();
+            int follower = group.follower();
+            group.replicas.get(leader).close();
+            try (RemoteClient client = RemoteClient.builder(group.clientAddress(leader), group.clientAddress(follower))
+                    .timeout(Duration.ofMinutes(2))
+                    .connect()) {
+                new RemoteClientTraces(telemetry).bindTo(client);
+                Span request = newRequest();
+
+                await(within(
+                        request, () -> client.typed(Codec.STRING, Codec.STRING).submit("first")));
+
+                until(
+                        "the client's span",
+                        () -> pathsOf(request).stream().anyMatch(path -> path.startsWith("client submit")));
+                assertThat(spansOf(request))
+                        .filteredOn(span -> span.getName().equals("quorate.client.submit"))
+                        .singleElement()
+                        .satisfies(span -> {
+                            assertThat(span.getAttributes().get(AttributeKey.longKey("quorate.session.wait_ms")))
+                                    .isNotNull();
+                            assertThat(span.getEvents()).isNotEmpty();
+                        });
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.group.v1.SubmitReply;
 import io.quorate.support.observe.ObservedCall;
 import io.quorate.support.observe.TraceHeaders;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A submitted command, and what is known of its attempts. It has at most one at a time. */
@@ -64,12 +65,27 @@ final class Command {
     }
 
     void onSent(CompletableFuture<SubmitReply> sent, String endpoint) {
-        ObservedCall observed = receiver.observed();
-        if (wasSent && observed != null) {
-            observed.onRetry(endpoint);
+        if (wasSent) {
+            onRetry(endpoint);
         }
         wasSent = true;
         attempt = sent;
+    }
+
+    /** The command is sent again, or the request for the session that it waits for. */
+    void onRetry(String endpoint) {
+        ObservedCall observed = receiver.observed();
+        if (observed != null) {
+            observed.onRetry(endpoint);
+        }
+    }
+
+    /** A replica may hold the request for a session through an election, which no retry shows. */
+    void onSessionOpened(long waitedNanos) {
+        ObservedCall observed = receiver.observed();
+        if (observed != null) {
+            observed.note("quorate.session.wait_ms", TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+        }
     }
 
     void onAttemptEnded(boolean isOutcomeUnknown) {

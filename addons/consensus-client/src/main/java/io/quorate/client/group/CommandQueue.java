@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,13 +157,22 @@ final class CommandQueue {
         isOpening = true;
         OpenSessionRequest.Builder request = OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
         group.ifPresent(request::setGroup);
-        calls.retry((node, nanos) -> calls.limit(
-                                calls.send(node, PortMethod.OPEN_SESSION, request.build()), node, nanos)
-                        .whenComplete(this::noteOpeningProblem))
+        AtomicBoolean wasSent = new AtomicBoolean();
+        calls.retry((node, nanos) -> {
+                    if (wasSent.getAndSet(true)) {
+                        queue.forEach(command -> command.onRetry(node.endpoint));
+                    }
+                    return calls.limit(calls.send(node, PortMethod.OPEN_SESSION, request.build()), node, nanos)
+                            .whenComplete(this::noteOpeningProblem);
+                })
                 .whenComplete((reply, failure) -> {
                     isOpening = false;
                     if (failure == null) {
                         confirmedNanos = host.nanoTime();
+                        for (Command command : queue) {
+                            command.onSessionOpened(
+                                    confirmedNanos + calls.timeout().toNanos() - command.deadlineNanos);
+                        }
                         pipeline = new Pipeline(
                                 host, calls, new Session(group, reply.getSession()), advance::request, onFailOver);
                     } else if (!(PortCalls.unwrap(failure).error() instanceof ConsensusError.Timeout)) {
