@@ -131,6 +131,13 @@ class CallMetricsTest {
                     .containsAllEntriesOf(Map.of("ok", 1L, "rejected", 1L));
             assertThat(counts(meters, "quorate.port.calls", "call", "query"))
                     .containsAllEntriesOf(Map.of("ok", 1L, "invalid", 1L));
+            assertThat(counts(meters, "quorate.port.calls", "call", "other"))
+                    .as("a client that asks for its cluster makes no wrong call")
+                    .doesNotContainKey("invalid");
+            assertThat(meters.get("quorate.port.refusals")
+                            .tag("reason", "other_cluster")
+                            .functionCounters())
+                    .allMatch(refusals -> refusals.count() == 0);
             assertThat(counts(meters, "quorate.read"))
                     .as("a remote query is no read of the application")
                     .isEmpty();

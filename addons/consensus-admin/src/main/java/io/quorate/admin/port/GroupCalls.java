@@ -43,6 +43,8 @@ import io.quorate.support.observe.ObservedKind;
 import io.quorate.support.observe.Observers;
 import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.CallerFailure;
+import io.quorate.support.session.ClusterCheck;
+import io.quorate.support.session.ClusterIdentity;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -329,7 +331,10 @@ final class GroupCalls {
         CallerService service = services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
         Optional<CallerFailure> refusal = service.refusalOf(cluster);
         if (refusal.isPresent()) {
-            throw refusal.get();
+            ClusterIdentity own = refusal.get().cluster();
+            throw own != null && ClusterCheck.isAnswer(cluster, own)
+                    ? refusal.get().asAnswer()
+                    : refusal.get();
         }
         return service;
     }

@@ -18,6 +18,7 @@ import io.quorate.api.EncodedResult;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.Failure;
 import io.quorate.runtime.caller.Asker;
+import io.quorate.support.observe.CallOutcome;
 import io.quorate.support.observe.TraceHeaders;
 import io.quorate.support.session.CallerFailure;
 import java.io.IOException;
@@ -51,10 +52,18 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
      */
     record Port(GroupCalls calls, Guard guard, RefusalLog log, PortMemory memory, Executor loop) {}
 
-    /** A reply or a {@link Failure}, as an {@code Answer} of a batch. */
-    record Reply(long id, Message body) implements BatchCodec.Item {
+    /**
+     * A reply or a {@link Failure}, as an {@code Answer} of a batch.
+     *
+     * @param isAnswer as {@link CallerFailure#isAnswer}
+     */
+    record Reply(long id, Message body, boolean isAnswer) implements BatchCodec.Item {
 
         private static final int OVERHEAD_BYTES = 200;
+
+        Reply(long id, Message body) {
+            this(id, body, false);
+        }
 
         private int field() {
             return body instanceof Failure ? Answer.FAILURE_FIELD_NUMBER : Answer.REPLY_FIELD_NUMBER;
@@ -159,7 +168,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
                     .observers()
                     .onCall(
                             GroupCalls.kindOf(method),
-                            GroupCalls.outcomeOf(reply.body),
+                            reply.isAnswer ? CallOutcome.OK : GroupCalls.outcomeOf(reply.body),
                             System.nanoTime() - startNanos);
             receiver.accept(reply);
         };
@@ -244,7 +253,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
 
     final Reply failed(long id, CallerFailure failure) {
         countIfRefusal(failure);
-        Reply reply = new Reply(id, GroupMessages.toMessage(failure));
+        Reply reply = new Reply(id, GroupMessages.toMessage(failure), failure.isAnswer());
         unread.add(reply.heapBytes());
         return reply;
     }
@@ -258,7 +267,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
     }
 
     private void countIfRefusal(CallerFailure failure) {
-        if (!failure.isOutcomeUnknown()) {
+        if (!failure.isOutcomeUnknown() && !failure.isAnswer()) {
             port.calls.observers().onRefusal(failure.code());
         }
     }

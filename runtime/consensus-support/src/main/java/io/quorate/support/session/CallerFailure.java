@@ -45,6 +45,7 @@ public final class CallerFailure extends RuntimeException {
     private final boolean isOutcomeUnknown;
     private final transient FeedPlace oldestPlace;
     private final transient @Nullable ClusterIdentity cluster;
+    private boolean isAnswer;
 
     public CallerFailure(Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
         this(code, message, error, isOutcomeUnknown, FeedPlace.START, null);
@@ -130,6 +131,19 @@ public final class CallerFailure extends RuntimeException {
         return error instanceof ConsensusError.Invalid || error instanceof ConsensusError.Unsupported
                 ? Code.INVALID
                 : Code.UNAVAILABLE;
+    }
+
+    /** A copy that {@link #isAnswer}. */
+    public CallerFailure asAnswer() {
+        CallerFailure copy =
+                new CallerFailure(code, String.valueOf(getMessage()), error, isOutcomeUnknown, oldestPlace, cluster);
+        copy.isAnswer = true;
+        return copy;
+    }
+
+    /** Whether the caller has asked for this refusal, to learn its cluster. Metrics count it as a success. */
+    public boolean isAnswer() {
+        return isAnswer;
     }
 
     public Code code() {

@@ -80,6 +80,12 @@ public final class ClusterCheck {
         return Optional.empty();
     }
 
+    /** Whether the refusal of a call is the answer that its caller has asked for, from a cluster of the right name. */
+    public static boolean isAnswer(String expected, ClusterIdentity own) {
+        String name = expected.split("[/?]", 2)[0];
+        return expected.endsWith(ASK) && (name.isEmpty() || name.equals(own.name()));
+    }
+
     private Optional<ClusterIdentity> identity(String history) {
         return Optional.of(new ClusterIdentity(name, history, counter.getAsLong(), wallMillis.getAsLong(), origin));
     }
