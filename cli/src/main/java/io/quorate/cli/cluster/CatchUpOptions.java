@@ -25,15 +25,16 @@ final class CatchUpOptions {
     /**
      * Waits until the member has almost caught up, and shows its progress.
      *
+     * @param consequence the end of the error message after a timeout
      * @throws UsageException if there is no such member
      * @throws IllegalStateException if it took too long
      */
-    void await(KvAdmin admin, NodeId node, ClusterCommand command) throws InterruptedException {
+    void await(KvAdmin admin, NodeId node, ClusterCommand command, String consequence) throws InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
         if (noWait) {
             command.given().ignore("with --no-wait", "--wait");
             return;
         }
-        new LearnerWait(command, timeout).await(admin, node, "nothing was changed", () -> {});
+        new LearnerWait(command, timeout).await(admin, node, consequence, () -> {});
     }
 }

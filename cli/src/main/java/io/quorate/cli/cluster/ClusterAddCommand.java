@@ -84,10 +84,10 @@ final class ClusterAddCommand extends MemberChangeCommand {
             return new Result("is a learner; next: " + endpoints().offer("quorate cluster promote " + id), members);
         }
         try {
-            catchUp.await(admin, id, this);
+            catchUp.await(admin, id, this, "it stays a learner; " + LearnerWait.REPEAT);
             return new Result("is a voter", admin.promote(id, OptionalLong.empty()));
         } catch (KvClientException e) {
-            throw new IllegalStateException("node " + id + " is a learner, and not a voter yet: " + e.getMessage(), e);
+            throw LearnerWait.unfinished(id, e);
         }
     }
 

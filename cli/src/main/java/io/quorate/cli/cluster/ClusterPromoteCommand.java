@@ -22,7 +22,7 @@ final class ClusterPromoteCommand extends MemberChangeCommand {
 
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) throws InterruptedException {
-        catchUp.await(admin, node, this);
+        catchUp.await(admin, node, this, "nothing was changed");
         return new Result("is a voter", admin.promote(node, ifVersion));
     }
 }

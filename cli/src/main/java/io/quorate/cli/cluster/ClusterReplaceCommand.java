@@ -9,6 +9,7 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.namespace.FurtherNamespaces;
 import io.quorate.kv.client.ClusterMembers;
 import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClientException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -94,16 +95,21 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
             return new Result(
                     "runs and has its data; nothing was changed. To replace it, stop it first", admin.members());
         }
-        new LearnerWait(this, timeout, isLost)
-                .await(
-                        admin,
-                        node,
-                        "it stays a learner until you repeat this command",
-                        () -> managed.ifPresent(nodes -> nodes.requireRunning(node)));
         String done = isLost ? "was replaced" : "runs with its data";
-        Result result = staysLearner
-                ? new Result(done + ", and is a learner", admin.members())
-                : new Result(done + ", and is a voter", admin.promote(node, OptionalLong.empty()));
+        Result result;
+        try {
+            new LearnerWait(this, timeout, isLost)
+                    .await(
+                            admin,
+                            node,
+                            "it stays a learner until you repeat this command",
+                            () -> managed.ifPresent(nodes -> nodes.requireRunning(node)));
+            result = staysLearner
+                    ? new Result(done + ", and is a learner", admin.members())
+                    : new Result(done + ", and is a voter", admin.promote(node, OptionalLong.empty()));
+        } catch (KvClientException e) {
+            throw LearnerWait.unfinished(node, e);
+        }
         namespaces.awaitRebuilt(node, timeout);
         return result;
     }

@@ -2,6 +2,8 @@ package io.quorate.cli.cluster;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.local.Deadline;
@@ -16,6 +18,8 @@ import java.util.Optional;
 
 /** Waits for a learner to catch up with the leader. */
 final class LearnerWait {
+
+    static final String REPEAT = "repeat this command to go on";
 
     private static final long PAUSE_MILLIS = 250;
 
@@ -70,16 +74,36 @@ final class LearnerWait {
             return;
         }
         NodeRoute route = NodeRoute.to(relay.endpoint()).toMember(relay.status(), node, "");
-        for (boolean isFirst = true; !hasFeed(route, position); isFirst = false) {
-            if (isFirst) {
-                command.err().println("waiting for node " + node + " to fetch the feed");
+        String shown = null;
+        while (true) {
+            String problem = "";
+            try {
+                if (hasFeed(route, position)) {
+                    break;
+                }
+            } catch (KvClientException e) {
+                // A learner catches up while it starts, before it answers for its admin port.
+                if (Failure.of(e).exit() != ExitCode.UNANSWERED) {
+                    throw e;
+                }
+                problem = " (" + Failure.of(e).message() + ")";
+            }
+            if (!problem.equals(shown)) {
+                command.err().println("waiting for node " + node + " to fetch the feed" + problem);
+                shown = problem;
             }
             if (!deadline.pause(PAUSE_MILLIS)) {
-                throw new IllegalStateException("node %s has not fetched the feed in %s s; %s"
-                        .formatted(node, timeout.toSeconds(), consequence));
+                throw new IllegalStateException("node %s has not fetched the feed in %s s%s; %s"
+                        .formatted(node, timeout.toSeconds(), problem, consequence));
             }
         }
         command.endpoints().restartTimeout();
+    }
+
+    /** The failure of a command that has made a node a learner, and can be repeated. */
+    static IllegalStateException unfinished(NodeId node, KvClientException cause) {
+        return new IllegalStateException(
+                "node %s is a learner, and not a voter yet: %s; %s".formatted(node, cause.getMessage(), REPEAT), cause);
     }
 
     private boolean hasFeed(NodeRoute route, long position) {

@@ -17,16 +17,20 @@ final class MembersText {
     private MembersText() {}
 
     static void print(PrintWriter out, ClusterMembers members) {
-        Table table = new Table("node", "role", "address", "client address", "lag", "heard", "");
+        // An application's members have none, even if their client ports are open.
+        boolean hasClientAddresses = members.membership().members().stream()
+                .anyMatch(member -> !member.clientAddress().isEmpty());
+        Table table = hasClientAddresses
+                ? new Table("node", "role", "address", "client address", "lag", "heard", "")
+                : new Table("node", "role", "address", "lag", "heard", "");
         for (Member member : members.membership().members()) {
-            table.row(
-                    member.id(),
-                    role(member),
-                    member.address(),
-                    member.clientAddress().isEmpty() ? "-" : member.clientAddress(),
-                    lag(members, member),
-                    sinceContact(members, member),
-                    isLeader(members, member) ? "leads" : "");
+            List<Object> cells = new ArrayList<>(List.of(member.id(), role(member), member.address()));
+            if (hasClientAddresses) {
+                cells.add(member.clientAddress().isEmpty() ? "-" : member.clientAddress());
+            }
+            cells.addAll(List.of(
+                    lag(members, member), sinceContact(members, member), isLeader(members, member) ? "leads" : ""));
+            table.row(cells.toArray());
         }
         table.print(out);
         out.println("members at version " + members.membership().version());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
+import io.quorate.api.FeedSource;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -63,7 +64,11 @@ final class Application implements AutoCloseable {
 
     /** A builder without an admin port. */
     ReplicaBuilder builder(int node, int members) {
-        return Replica.builder(NodeId.of(node), members(members), data(node), new Counter())
+        return builder(node, members, new Counter());
+    }
+
+    ReplicaBuilder builder(int node, int members, Counter state) {
+        return Replica.builder(NodeId.of(node), members(members), data(node), state)
                 .engine("raft")
                 .transport("grpc", Map.of("reconnect_max", "200ms"))
                 .limits(PATIENT)
@@ -137,7 +142,9 @@ final class Application implements AutoCloseable {
         }
     }
 
-    static final class Counter extends TypedStateMachine<Integer, Integer> {
+    static final class FedCounter extends Counter implements FeedSource {}
+
+    static class Counter extends TypedStateMachine<Integer, Integer> {
         /** The amount at which every replica fails, after it has changed its state. */
         static final int FAILING = -13;
 

@@ -7,6 +7,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.cli.Cli;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.runtime.group.Group;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ class ApplicationCommandsTest {
 
         assertThat(app.done(1, "cluster remove 1").out())
                 .contains(app.address(2))
-                .doesNotContain(app.address(1));
+                .doesNotContain(app.address(1), "client address");
     }
 
     @Test
@@ -107,6 +108,24 @@ class ApplicationCommandsTest {
         assertThat(replacing.join().err() + replacing.join().out()).contains("was replaced, and is a voter");
         app.stop(1);
         assertThat(Application.add(replaced, 1)).endsWith("6");
+    }
+
+    @Test
+    void waitsForALearnerThatIsStartingAndGoesOnWhenRepeated() throws Exception {
+        Application.add(
+                app.start(1, app.builder(1, 1, new Application.FedCounter()).admin(app.adminPort(1))), 5);
+        Replica learner = app.start(2, app.builder(2, 2, new Application.FedCounter()));
+        // As between the start of its group and that of its admin port.
+        Group.of(learner).calls().setStarting(true);
+
+        Cli failed = app.await(1, "cluster add 2 --voter --wait 1 --address", "the feed", app.address(2));
+
+        assertThat(failed.err())
+                .contains("has not fetched the feed in 1 s", "node 2 is starting", "repeat this command to go on")
+                .doesNotContain("no admin port");
+        app.stop(2);
+        app.start(2, app.builder(2, 2, new Application.FedCounter()).admin(app.adminPort(2)));
+        app.done(1, "cluster add 2 --voter --address", app.address(2));
     }
 
     @Test

@@ -88,10 +88,16 @@ record MemberRelay<Q extends Message, A extends Message>(String topic, Parser<Q>
     }
 
     private static CallFailure unanswered(Group group, NodeId member, Throwable failure) {
-        if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
+        if (PeerCalls.isPeerStarting(failure)) {
+            return new CallFailure(ErrorCode.UNAVAILABLE, "node " + member + " is starting");
+        }
+        if (PeerCalls.isUnserved(failure)) {
             return new CallFailure(
                     ErrorCode.UNAVAILABLE,
                     "node " + member + " runs, but has no admin port open; open one on every replica");
+        }
+        if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid refusal) {
+            return new CallFailure(ErrorCode.UNAVAILABLE, "node " + member + ": " + refusal.message());
         }
         String why = brokenLink(group, member)
                 .map(link -> "no connection to "

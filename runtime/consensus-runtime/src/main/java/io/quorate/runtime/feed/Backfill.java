@@ -1,7 +1,6 @@
 package io.quorate.runtime.feed;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
@@ -209,7 +208,7 @@ final class Backfill {
                             (offer, failure) -> {
                                 if (failure != null) {
                                     // A peer without a feed on disk does not serve the topic.
-                                    pass(PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid);
+                                    pass(PeerCalls.isUnserved(failure));
                                 } else if (offer.segment()
                                         .filter(each -> fills(each, gaps))
                                         .isPresent()) {

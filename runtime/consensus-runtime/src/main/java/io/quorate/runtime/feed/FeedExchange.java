@@ -1,7 +1,6 @@
 package io.quorate.runtime.feed;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.Fields;
@@ -52,7 +51,7 @@ final class FeedExchange {
                 .handle((answer, failure) -> {
                     if (failure != null) {
                         // A member without a feed on disk does not serve the topic.
-                        return PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid;
+                        return PeerCalls.isUnserved(failure);
                     }
                     if (fetched.getAndSet(answer.segments()) < answer.segments()) {
                         onProgress.run();

@@ -96,6 +96,8 @@ public final class ApplicationGroup implements AutoCloseable {
         parts.add(() -> backupThreads.awaitExit(Duration.ofSeconds(3)));
         Lanes lanes = parts.add(base.groupLanes());
         PeerCalls calls = parts.add(base.newCalls(lanes));
+        // An admin port serves its topics only once the replica has started.
+        calls.setStarting(true);
         this.database = context.stateMachine() instanceof DurableStateMachine
                 ? Optional.of(new GroupDatabase(context, lanes, calls, history))
                 : Optional.empty();
@@ -188,6 +190,7 @@ public final class ApplicationGroup implements AutoCloseable {
                 .flatMap(SnapshotStore::current)
                 .map(SnapshotInfo::size)
                 .orElse(0L));
+        // Before the first request, since peers take a replica without the feed's topics for one without a feed.
         connectFeed();
         group.servePeers();
         verdicts.ifPresent(Verdicts::start);

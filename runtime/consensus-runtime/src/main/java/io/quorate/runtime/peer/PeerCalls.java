@@ -57,6 +57,11 @@ public final class PeerCalls implements AutoCloseable {
     /** Larger answers go over the channel for bulk data, and are not remembered. */
     private static final int SMALL_BYTES_MAX = 16 << 10;
 
+    /** Peers of all releases tell by these words that a topic is not served, so they are part of the protocol. */
+    private static final String UNSERVED = " does not serve '";
+
+    private static final String STARTING = " is starting, and";
+
     /** Answers the requests of one topic. */
     @FunctionalInterface
     public interface Handler {
@@ -87,6 +92,7 @@ public final class PeerCalls implements AutoCloseable {
 
     private volatile boolean isListening;
     private volatile boolean isClosed;
+    private volatile boolean isStarting;
 
     /**
      * @param lanes stay the caller's
@@ -102,6 +108,11 @@ public final class PeerCalls implements AutoCloseable {
     public void start() {
         route.transport.listen(route.number, EnvelopeListener.prompt(this::onEnvelope));
         isListening = true;
+    }
+
+    /** While this is set, the refusal of an unknown topic says that it may still come; see {@link #isPeerStarting}. */
+    public void setStarting(boolean isStarting) {
+        this.isStarting = isStarting;
     }
 
     /** Answers the requests of a topic from now on. Its name is part of the protocol. */
@@ -235,8 +246,10 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private CompletableFuture<Bytes> handle(CallId id, String topic, Bytes request) {
+        // Read before the handlers, since the last topic is served before the start ends.
+        String phase = isStarting ? STARTING : "";
         Handler handler = handlers.getOrDefault(topic, (from, ignored) -> {
-            throw new ConsensusError.Invalid("node " + route.self + " does not serve '" + topic + "'").asException();
+            throw new ConsensusError.Invalid("node " + route.self + phase + UNSERVED + topic + "'").asException();
         });
         CompletableFuture<Bytes> answer =
                 CompletableFuture.completedFuture(request).thenCompose(bytes -> handler.answer(id.peer, bytes));
@@ -264,6 +277,20 @@ public final class PeerCalls implements AutoCloseable {
             served.remove(id);
         }
         send(id.peer, failure == null ? ANSWER : FAILURE, payload, bulkTopics.contains(topic));
+    }
+
+    /**
+     * Whether a call has failed because the peer has no handler for its topic, and not because a handler has failed.
+     * That is final for a topic that replicas serve before {@link #start}.
+     */
+    public static boolean isUnserved(Throwable failure) {
+        return errorOf(failure) instanceof ConsensusError.Invalid refusal
+                && refusal.message().contains(UNSERVED);
+    }
+
+    /** Whether the topic {@link #isUnserved} at a peer that is starting, and may still come to serve it. */
+    public static boolean isPeerStarting(Throwable failure) {
+        return errorOf(failure).message().contains(STARTING + UNSERVED);
     }
 
     /** The error behind the failure of a stage. */

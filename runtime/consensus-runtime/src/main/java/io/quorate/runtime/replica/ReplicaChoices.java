@@ -25,6 +25,7 @@ import io.quorate.api.TransportChange;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.replica.ProviderChoice.Part;
 import io.quorate.support.DigestInterval;
 import io.quorate.support.OpenParts;
@@ -236,6 +237,7 @@ final class ReplicaChoices extends ReplicaBuilder {
         Replica replica =
                 new RunningReplica(parts.add(new SingleGroupHost(plan).start()), stateMachine, configured, parts);
         port.ifPresent(opened -> parts.add(opened).serve(replica));
+        Group.of(replica).calls().setStarting(false);
         return replica;
     }
 

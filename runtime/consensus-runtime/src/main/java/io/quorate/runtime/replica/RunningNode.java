@@ -18,6 +18,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.TransportStatus;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeReplacement;
@@ -287,6 +288,7 @@ final class RunningNode extends ReplicaNode implements Observed {
         parts.add(() -> open.remove(number, entry));
         open.put(number, entry);
         adminPort.ifPresent(port -> port.onOpened(entry.replica));
+        Group.of(entry.replica).calls().setStarting(false);
         return entry.replica;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Decision;
+import io.quorate.api.EnvelopeListener;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedStatus;
@@ -32,9 +33,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -178,6 +182,50 @@ class FeedArchiveTest {
             lanes.runAll();
         }
         assertThat(readAfter(0)).containsExactly("gone");
+    }
+
+    @Test
+    void aPeerThatFailsToAnswerIsNotTakenForOneWithoutAFeed() {
+        boot(5);
+        NodeId self = NodeId.of(1);
+        NodeId other = NodeId.of(2);
+        ManualLanes asking = new ManualLanes();
+        Map<NodeId, EnvelopeListener> listeners = new HashMap<>();
+        Function<NodeId, PeerCalls.Route> routes = node -> new PeerCalls.Route(
+                new ClusterId("test"),
+                node,
+                new HandDelivered(node, listeners, (channel, envelope) -> {
+                    listeners.get(envelope.to()).onEnvelope(channel, envelope);
+                    return true;
+                }),
+                1);
+        PeerCalls.Route route = routes.apply(self);
+        PeerCalls calls = new PeerCalls(route, asking, 0);
+        PeerCalls peer = new PeerCalls(routes.apply(other), asking, 0);
+        List<String> asked = new ArrayList<>();
+        for (String topic : List.of(FeedMessages.OFFER, FeedMessages.SETTLED)) {
+            peer.serve(topic, (from, request) -> {
+                asked.add(topic);
+                throw new IllegalStateException("its disk has failed");
+            });
+        }
+        calls.start();
+        peer.start();
+        feed.connect(
+                new FeedPeers(
+                        self, () -> Membership.initial(Member.voters("a", "b")), calls, asking, route.transport()),
+                5);
+        apply(6, 8);
+
+        CompletionStage<Boolean> isReady = feed.readinessOf(other, () -> {}).get();
+        for (int turn = 0; turn < 60; turn++) {
+            asking.pass(SECOND_NANOS);
+            asking.runAll();
+            lanes.runAll();
+        }
+
+        assertThat(isReady.toCompletableFuture()).isCompletedWithValue(false);
+        assertThat(asked).filteredOn(FeedMessages.OFFER::equals).hasSizeGreaterThan(3);
     }
 
     @Test

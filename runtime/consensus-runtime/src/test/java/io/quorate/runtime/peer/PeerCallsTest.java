@@ -120,6 +120,19 @@ class PeerCallsTest {
     }
 
     @Test
+    void aMissingTopicDiffersFromAFailedHandlerAndFromAPeerThatStarts() {
+        two.serve("fail", (from, request) -> CompletableFuture.failedStage(new IllegalStateException("no disk")));
+        assertThat(call("fail").exceptionNow()).matches(failure -> !PeerCalls.isUnserved(failure));
+        assertThat(call("late").exceptionNow())
+                .matches(PeerCalls::isUnserved)
+                .matches(failure -> !PeerCalls.isPeerStarting(failure));
+
+        two.setStarting(true);
+
+        assertThat(call("late").exceptionNow()).matches(PeerCalls::isUnserved).matches(PeerCalls::isPeerStarting);
+    }
+
+    @Test
     void theErrorsThatACallerActsOnKeepTheirType() {
         for (ConsensusError error : List.of(
                 new ConsensusError.NotLeader(Optional.of(Member.voter(ONE, "a:1"))),
