@@ -12,6 +12,7 @@ final class FieldWriter {
 
     private static final int KEY_BUFFER_BYTES = 64;
     private static final int STREAM_BUFFER_BYTES = 1 << 16;
+    private static final int SHORT_TEXT_CHARS = 40;
 
     /** Writes some fields. */
     interface Fields {
@@ -19,6 +20,8 @@ final class FieldWriter {
     }
 
     final CodedOutputStream wire;
+
+    private final byte[] ascii = new byte[SHORT_TEXT_CHARS];
 
     private int depth;
 
@@ -50,6 +53,25 @@ final class FieldWriter {
     private void writeAll(Fields fields) throws IOException {
         fields.writeTo(this);
         wire.flush();
+    }
+
+    /** Writes the usual string, such as a name or an ID, in one pass and without garbage. Returns false for others. */
+    boolean tryWriteShortAscii(int number, String text) throws IOException {
+        int length = text.length();
+        if (length > SHORT_TEXT_CHARS) {
+            return false;
+        }
+        int bits = 0;
+        for (int i = 0; i < length; i++) {
+            char next = text.charAt(i);
+            bits |= next;
+            ascii[i] = (byte) next;
+        }
+        if (bits > Byte.MAX_VALUE) {
+            return false;
+        }
+        wire.writeByteArray(number, ascii, 0, length);
+        return true;
     }
 
     void enter(int number) throws IOException {

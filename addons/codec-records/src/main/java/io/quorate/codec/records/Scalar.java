@@ -108,6 +108,9 @@ enum Scalar implements ValueType {
         @Override
         public void write(FieldWriter out, int number, Object value) throws IOException {
             String text = (String) value;
+            if (out.tryWriteShortAscii(number, text)) {
+                return;
+            }
             if (hasLoneSurrogate(text)) {
                 writeUtf16(out, number, text);
             } else {

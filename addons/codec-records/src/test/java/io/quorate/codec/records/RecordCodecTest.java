@@ -231,10 +231,13 @@ class RecordCodecTest {
 
     @Test
     void keepsALetterOutsideAsciiAtEachPlace() {
-        for (int before = 0; before < 20; before++) {
-            for (int after = 0; after < 20; after++) {
-                Reserve command = new Reserve("a".repeat(before) + "é" + "a".repeat(after), 1);
-                assertThat(again(SHOP, command)).isEqualTo(command);
+        // The low bytes of the last two are ASCII, and the last one is half of a pair.
+        for (String letter : List.of("\u0080", "é", "Ł", "😀".substring(1))) {
+            for (int before = 0; before < 24; before++) {
+                for (int after = 0; after < 24; after++) {
+                    Reserve command = new Reserve("a".repeat(before) + letter + "a".repeat(after), 1);
+                    assertThat(again(SHOP, command)).isEqualTo(command);
+                }
             }
         }
     }
