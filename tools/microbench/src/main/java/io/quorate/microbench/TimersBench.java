@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Compares {@code submit} with and without the timers, which all three replicas record for Prometheus. One operation
- * submits a batch of commands without them, and then one with them, to the same group. The ratio of the rates is
+ * submits a batch of commands to a group without them, and then to a group with them. The ratio of the rates is
  * {@code plainMillis / timedMillis}, or on a busy machine that of the process's CPU times.
  */
 @State(Scope.Thread)
@@ -35,15 +35,16 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(
         value = 1,
         jvmArgsAppend = {"-Xms1g", "-Xmx1g"})
-@Warmup(iterations = 4, time = 5)
+@Warmup(iterations = 6, time = 5)
 @Measurement(iterations = 4, time = 5)
 public class TimersBench {
 
-    private static final int COMMANDS = 32_768;
+    private static final int COMMANDS = 8_192;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final SampleCommand sample = SampleCommand.named("small");
-    private @Nullable TillGroup group;
+    private @Nullable TillGroup plainGroup;
+    private @Nullable TillGroup timedGroup;
 
     /** The sums that JMH reports. */
     @State(Scope.Thread)
@@ -69,28 +70,28 @@ public class TimersBench {
     public void open() throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create();
         opened.push(() -> TemporaryFolder.remove(folder));
-        group = new TillGroup("timers", folder, opened, new SampleCommand.ByHand(), new SampleCommand.ReceiptsByHand());
+        plainGroup = startGroup("plain", folder);
+        timedGroup = startGroup("timed", folder);
+        for (Replica replica : timedGroup.replicas()) {
+            ReplicaMetrics metrics = new ReplicaMetrics(replica);
+            opened.push(metrics);
+            metrics.bindTo(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        }
+    }
+
+    private TillGroup startGroup(String name, Path folder) throws IOException, InterruptedException {
+        return new TillGroup(name, folder, opened, new SampleCommand.ByHand(), new SampleCommand.ReceiptsByHand());
     }
 
     @Benchmark
     public void submit(Totals totals) {
-        TillGroup replicas = Objects.requireNonNull(group);
-        TillGroup.Cost plain = replicas.submitAll(sample, COMMANDS);
-        TillGroup.Cost timed = submitTimed(replicas);
+        TillGroup.Cost plain = Objects.requireNonNull(plainGroup).submitAll(sample, COMMANDS);
+        TillGroup.Cost timed = Objects.requireNonNull(timedGroup).submitAll(sample, COMMANDS);
         totals.commandsOfEach += COMMANDS;
         totals.plainMillis += plain.millis();
         totals.plainCpuMillis += plain.cpuMillis();
         totals.timedMillis += timed.millis();
         totals.timedCpuMillis += timed.cpuMillis();
-    }
-
-    private TillGroup.Cost submitTimed(TillGroup replicas) {
-        try (OpenParts bound = new OpenParts()) {
-            for (Replica replica : replicas.replicas()) {
-                bound.add(new ReplicaMetrics(replica)).bindTo(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-            }
-            return replicas.submitAll(sample, COMMANDS);
-        }
     }
 
     @TearDown
