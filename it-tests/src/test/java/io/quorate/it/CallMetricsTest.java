@@ -97,7 +97,8 @@ class CallMetricsTest {
             assertThat(executedWithin(meters, "0.025"))
                     .as("the slow command does not hide in its batch")
                     .isBetween(400.0, 500.0);
-            assertThat(meters.get("quorate.log.sync").timer().count()).isPositive();
+            // The other two members are a quorum without this one's disk.
+            until("a sync", () -> meters.get("quorate.log.sync").timer().count() > 0);
 
             replica.submit("block").toCompletableFuture().cancel(false);
             until(

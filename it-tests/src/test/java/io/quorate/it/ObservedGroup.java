@@ -43,6 +43,10 @@ final class ObservedGroup implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
     static final NamedQuery<String, String> COUNT = NamedQuery.of("count", Codec.STRING, Codec.STRING);
 
+    /** A node of Raft that takes over from a leader that has closed, but not from one that pauses. */
+    private static final Map<String, String> SUCCESSOR =
+            Map.of("election_timeout_min", "10s", "election_timeout_max", "12s", "disk_stall_timeout", "1m");
+
     /** The context in which the application's code has run. */
     record Seen(int node, String what, SpanContext span, Map<String, String> log) {
         static Seen here(int node, String what) {
@@ -76,7 +80,7 @@ final class ObservedGroup implements AutoCloseable {
             Notes state = new Notes(index + 1, seen, unblocked);
             Replica replica =
                     parts.add(Replica.builder(member.id(), members, folder.resolve("node-" + member.id()), state)
-                            .engine(engine, settings(engine, index == 0 || mayFailOver))
+                            .engine(engine, index > 0 && mayFailOver ? SUCCESSOR : settings(engine, index == 0))
                             .transport("inmemory")
                             .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
                             .clientPort(clientAddress(index))

@@ -48,12 +48,12 @@ import io.quorate.micrometer.RemoteClientMetrics;
 import io.quorate.micrometer.ReplicaMetrics;
 import io.quorate.opentelemetry.RemoteClientTraces;
 import io.quorate.opentelemetry.ReplicaTraces;
+import io.quorate.process.UnusedPorts;
 import io.quorate.store.sqlite.SqliteStore;
 import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -250,14 +250,9 @@ class TracesTest {
             until(
                     "the command at the leader",
                     () -> seen(group, "block").stream().anyMatch(each -> each.node() == leader + 1));
+            double earlierRetries = retriesOfCommands(meters);
             Thread closing = Thread.ofPlatform().start(group.replicas.get(leader)::close);
-            until(
-                    "a retry",
-                    () -> meters.get("quorate.client.retries")
-                                    .tag("call", "submit")
-                                    .functionCounter()
-                                    .count()
-                            > 0);
+            until("a retry", () -> retriesOfCommands(meters) > earlierRetries);
             group.unblocked.complete(true);
             done.await();
             closing.join();
@@ -278,32 +273,41 @@ class TracesTest {
 
     @Test
     void theWaitForASessionShowsInTheSpanOfAClientsFirstCommand() throws Exception {
-        try (ObservedGroup group = start("raft")) {
-            int leader = group.leader();
-            int follower = group.follower();
-            group.replicas.get(leader).close();
-            try (RemoteClient client = RemoteClient.builder(group.clientAddress(leader), group.clientAddress(follower))
-                    .timeout(Duration.ofMinutes(2))
-                    .connect()) {
-                new RemoteClientTraces(telemetry).bindTo(client);
-                Span request = newRequest();
+        String port = "127.0.0.1:" + UnusedPorts.find(1).getFirst();
+        try (OpenParts parts = new OpenParts();
+                RemoteClient client = RemoteClient.builder(port)
+                        .timeout(ObservedGroup.PATIENCE)
+                        .connect()) {
+            new RemoteClientTraces(telemetry).bindTo(client);
+            MeterRegistry meters = new SimpleMeterRegistry();
+            new RemoteClientMetrics(client).bindTo(meters);
+            Span request = newRequest();
 
-                await(within(
-                        request, () -> client.typed(Codec.STRING, Codec.STRING).submit("first")));
+            CompletionStage<String> call = within(
+                    request, () -> client.typed(Codec.STRING, Codec.STRING).submit(""));
+            until("a second request for a session", () -> retriesOfCommands(meters) > 0);
+            ObservedGroup.Notes state = new ObservedGroup.Notes(1, List.of(), new CompletableFuture<>());
+            parts.add(Replica.builder(NodeId.of(1), Member.voters("traced-late"), folder, state)
+                    .engine("raft")
+                    .transport("inmemory")
+                    .clientPort(port)
+                    .start());
+            await(call);
 
-                until(
-                        "the client's span",
-                        () -> pathsOf(request).stream().anyMatch(path -> path.startsWith("client submit")));
-                assertThat(spansOf(request))
-                        .filteredOn(span -> span.getName().equals("quorate.client.submit"))
-                        .singleElement()
-                        .satisfies(span -> {
-                            assertThat(span.getAttributes().get(AttributeKey.longKey("quorate.session.wait_ms")))
-                                    .isNotNull();
-                            assertThat(span.getEvents()).isNotEmpty();
-                        });
-            }
+            assertThat(spansOf(request)).singleElement().satisfies(span -> {
+                assertThat(span.getName()).isEqualTo("quorate.client.submit");
+                assertThat(span.getAttributes().get(AttributeKey.longKey("quorate.session.wait_ms")))
+                        .isNotNull();
+                assertThat(span.getEvents()).isNotEmpty();
+            });
         }
+    }
+
+    private static double retriesOfCommands(MeterRegistry meters) {
+        return meters.get("quorate.client.retries")
+                .tag("call", "submit")
+                .functionCounter()
+                .count();
     }
 
     @Test
@@ -370,8 +374,10 @@ class TracesTest {
 
             assertThat(await(within(request, () -> replica.typed(state).submit(""))))
                     .isEqualTo(request.getSpanContext().getTraceId());
+            // A command that is sent again waits for a quorum again.
             assertThat(pathsOf(request))
-                    .containsExactlyInAnyOrder("submit@1", "submit@1 > quorum@1", "submit@1 > execute@1");
+                    .containsOnly("submit@1", "submit@1 > quorum@1", "submit@1 > execute@1")
+                    .containsOnlyOnce("submit@1", "submit@1 > execute@1");
             assertThat(meters.get("quorate.execute")
                             .tag("outcome", "ok")
                             .functionTimer()

@@ -131,9 +131,13 @@ class OfferedCommandsTest {
     void commandsRunOnAnApplicationsReplica() throws Exception {
         try (Application app = new Application(folder)) {
             String listen = unusedAddress();
-            Replica first = app.start(1, app.builder(1, 3).admin(app.adminPort(1), Map.of("http_listen", listen)));
-            app.start(2, 3, "raft");
-            app.start(3, 3, "raft");
+            Replica first = app.start(
+                    1,
+                    app.builder(1, 3)
+                            .engine("raft", ledByFirst(1))
+                            .admin(app.adminPort(1), Map.of("http_listen", listen)));
+            startFollower(app, 2);
+            startFollower(app, 3);
             Group.of(first).addConcerns(() -> List.copyOf(concerns));
             Application.add(first, 1);
             String page = "http://" + listen + "/";
@@ -141,7 +145,7 @@ class OfferedCommandsTest {
 
             app.stop(3);
             String replace = beginReplacement(page);
-            app.start(3, 3, "raft");
+            startFollower(app, 3);
             assertThat(succeeded(runPatiently(replace)).out()).contains("is a voter");
 
             app.stop(3);
@@ -161,9 +165,9 @@ class OfferedCommandsTest {
                     .storageSettings(Application.SMALL_SEGMENTS)
                     .admin(app.adminPort(1), Map.of("http_listen", listen))
                     .start());
-            Group.of(node.add(7, app.members(3), new Application.Counter())).addConcerns(() -> List.copyOf(concerns));
-            app.startNode(2, 3).add(7, app.members(3), new Application.Counter());
-            Application.add(app.startNode(3, 3).add(7, app.members(3), new Application.Counter()), 1);
+            Group.of(addGroup(app, node, 1)).addConcerns(() -> List.copyOf(concerns));
+            addGroup(app, app.startNode(2, 3), 2);
+            Application.add(addGroup(app, app.startNode(3, 3), 3), 1);
             String page = "http://" + listen + "/groups/7/";
             runAllOfTheSources(Subject.GROUP_OF_NODE, page);
 
@@ -211,6 +215,20 @@ class OfferedCommandsTest {
                     "--http-port=0"));
             succeeded(run(options.complete(RENEW + ShellWord.of(secure))));
         }
+    }
+
+    private static void startFollower(Application app, int node) {
+        app.start(node, app.builder(node, 3).engine("raft", ledByFirst(node)).admin(app.adminPort(node)));
+    }
+
+    private static Replica addGroup(Application app, ReplicaNode node, int id) {
+        return node.add(7, app.members(3), new Application.Counter(), "raft", ledByFirst(id));
+    }
+
+    /** Settings of Raft with which the leader stays, since {@code status} fails during an election. */
+    private static Map<String, String> ledByFirst(int node) {
+        return Map.of(
+                "priority", node == 1 ? "100" : "0", "election_timeout_min", "2s", "election_timeout_max", "2500ms");
     }
 
     /** Lets the page of a group of three offer each command for a concern, and runs what the page makes of it. */

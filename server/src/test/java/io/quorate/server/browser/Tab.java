@@ -39,6 +39,11 @@ public final class Tab implements AutoCloseable {
         call("Page.enable", new Json());
         call("Runtime.enable", new Json());
         call("Log.enable", new Json());
+        navigate(url);
+    }
+
+    /** Returns once the new page has replaced the old one. After a click on a link, a call may fail in between. */
+    public void navigate(String url) {
         call("Page.navigate", new Json().put("url", url));
     }
 

@@ -146,7 +146,7 @@ class ClusterPageTest {
             page.await(card(3) + ".textContent.includes('follower')");
             assertEachLeaderIsNamedOnce(page);
 
-            page.value(NAMESPACES + ".querySelector('a').click()");
+            page.navigate(page.value(NAMESPACES + ".querySelector('a').href"));
             page.await(
                     "document.title.includes('namespace shop') && " + card(2) + ".textContent.includes(' of 1.0 kB')");
             assertThat(page.value(card(2) + ".textContent")).doesNotContain("on diskunknown");
