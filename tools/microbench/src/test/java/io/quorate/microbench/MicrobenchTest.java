@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 class MicrobenchTest {
 
     /** The number of benchmarks, each with every value of every parameter. */
-    private static final int CASES = 4 + 8 + 4 + 4 + 16 + 6 + 12 + 3 + 4 + 3 + 2 + 1;
+    private static final int CASES = 4 + 8 + 4 + 4 + 16 + 6 + 12 + 3 + 4 + 3 + 2 + 1 + 1;
 
     /** Other builds on this machine may run benchmarks at the same time. */
     @BeforeAll
