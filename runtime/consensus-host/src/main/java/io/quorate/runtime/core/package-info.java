@@ -12,7 +12,8 @@
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail} and
  *       {@link CatchUpLog} keep entries for lagging peers.
- *   <li>Links: {@link LinkQueue} and {@link LinkWindow} bound what is on its way to a peer by its delay.
+ *   <li>Links: {@link LinkQueue} and {@link LinkWindow} bound what is on its way to a peer by its delay. The groups of
+ *       a node share its {@link LinkLength}.
  *   <li>Progress: {@link CatchUpWatch} says when a member has caught up, and {@link DiskProgress} when a disk has
  *       stalled.
  *   <li>Membership changes: {@link VotesLeft} says whether enough voters remain.

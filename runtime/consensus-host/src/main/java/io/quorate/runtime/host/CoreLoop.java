@@ -12,6 +12,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
+import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
@@ -168,6 +169,7 @@ final class CoreLoop<M> implements Loop<M> {
         this.roundTrip = new RoundTrip<>(
                 spec,
                 host == null ? context.transport()::links : () -> host.recentLinks(context.transport()),
+                host == null ? PeerLink::roundTripNanos : host::lengthNanos,
                 this,
                 effects,
                 electionTicks);

@@ -97,6 +97,15 @@ public interface GroupHost extends EngineHost {
     List<PeerLink> recentLinks(Transport ofGroup);
 
     /**
+     * Internal. The round trip of one of those links, without the queue that the node's groups put before it.
+     *
+     * @hidden
+     */
+    default long lengthNanos(PeerLink link) {
+        return link.roundTripNanos();
+    }
+
+    /**
      * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is down, or if after
      * {@code sinceNanos} it has restarted or announced that it has stopped leading.
      */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Gives the core the round trips that the transport measures: the one to each member, and the longest to a voter, which
@@ -34,6 +35,7 @@ final class RoundTrip<M> {
     private static final int REPORT_POLLS = 20;
 
     private final Supplier<List<PeerLink>> links;
+    private final ToLongFunction<PeerLink> lengthNanos;
     private final Loop<M> loop;
     private final Effects<M> effects;
     private final long tickNanos;
@@ -44,9 +46,19 @@ final class RoundTrip<M> {
     private int ticks;
     private int tooShortPolls;
 
-    /** @param electionTicks the configured election timeout; 0 if it is unknown */
-    RoundTrip(EngineSpec<M> spec, Supplier<List<PeerLink>> links, Loop<M> loop, Effects<M> effects, int electionTicks) {
+    /**
+     * @param lengthNanos the round trip by which the core sizes a link's window
+     * @param electionTicks the configured election timeout; 0 if it is unknown
+     */
+    RoundTrip(
+            EngineSpec<M> spec,
+            Supplier<List<PeerLink>> links,
+            ToLongFunction<PeerLink> lengthNanos,
+            Loop<M> loop,
+            Effects<M> effects,
+            int electionTicks) {
         this.links = links;
+        this.lengthNanos = lengthNanos;
         this.loop = loop;
         this.effects = effects;
         this.tickNanos = spec.tick().toNanos();
@@ -82,8 +94,8 @@ final class RoundTrip<M> {
         }
     }
 
-    private int ticksOf(PeerLink link) {
-        return (int) (Math.min(link.roundTripNanos(), FOLLOWED_NANOS_MAX) / tickNanos);
+    private int ticksOf(long nanos) {
+        return (int) (Math.min(nanos, FOLLOWED_NANOS_MAX) / tickNanos);
     }
 
     /**
@@ -92,7 +104,7 @@ final class RoundTrip<M> {
      */
     private void followPeer(PeerLink link) {
         boolean isUnknown = link.roundTripNanos() == 0 && link.sent() > 0;
-        int measured = isUnknown ? (int) (FOLLOWED_NANOS_MAX / tickNanos) : ticksOf(link);
+        int measured = ticksOf(isUnknown ? FOLLOWED_NANOS_MAX : lengthNanos.applyAsLong(link));
         if (measured != peerTicks.getOrDefault(link.peer(), 0)) {
             peerTicks.put(link.peer(), measured);
             loop.step(new Input.PeerRoundTrip<>(link.peer(), measured));
@@ -100,7 +112,7 @@ final class RoundTrip<M> {
     }
 
     private void follow(PeerLink longest) {
-        int measured = ticksOf(longest);
+        int measured = ticksOf(longest.roundTripNanos());
         if (measured != ticks) {
             ticks = measured;
             loop.step(new Input.RoundTrip<>(ticks));

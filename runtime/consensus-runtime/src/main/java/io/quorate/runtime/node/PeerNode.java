@@ -1,6 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.NodeId;
+import io.quorate.runtime.core.LinkLength;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -37,6 +38,7 @@ final class PeerNode {
 
     private final NodeId id;
     private final PeerOutbox outbox;
+    private final LinkLength length = new LinkLength();
     private volatile int version = UNKNOWN_VERSION;
     private volatile @Nullable Clock clock;
     private final AtomicInteger silentTicks = new AtomicInteger(SILENT_TICKS);
@@ -61,6 +63,10 @@ final class PeerNode {
         this.outbox = outbox;
         this.restartedNanos = nowNanos;
         this.changedNanos = nowNanos;
+    }
+
+    LinkLength length() {
+        return length;
     }
 
     NodeId id() {

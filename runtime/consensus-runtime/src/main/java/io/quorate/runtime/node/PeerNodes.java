@@ -57,7 +57,14 @@ final class PeerNodes {
     /** Counts a tick of the node's loop. */
     void onTick() {
         ticks.incrementAndGet();
-        recentLinks = transport.links();
+        List<PeerLink> links = transport.links();
+        for (PeerLink link : links) {
+            PeerNode peer = peers.get(link.peer());
+            if (peer != null) {
+                peer.length().onStatus(link, nanoTime.getAsLong());
+            }
+        }
+        recentLinks = links;
     }
 
     /** The transport's links at the last tick. */

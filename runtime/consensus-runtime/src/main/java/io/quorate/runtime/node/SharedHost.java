@@ -186,6 +186,12 @@ final class SharedHost implements GroupHost {
     }
 
     @Override
+    public long lengthNanos(PeerLink link) {
+        PeerNode peer = node.peers().get(link.peer());
+        return peer == null ? link.roundTripNanos() : peer.length().nanos();
+    }
+
+    @Override
     public boolean isAlive(NodeId other) {
         return node.peers().isAlive(other);
     }
