@@ -267,8 +267,9 @@ class RemoteClientTest {
             join(writer.submit("b"));
             CompletionStage<Integer> local = follower.read(() -> 0);
 
+            // With this timeout, the follower's silence alone would move the query only after 15 minutes.
             RemoteGroup<String, Long> group =
-                    connect(RemoteClient.builder(port(2)).timeout(Duration.ofSeconds(10)));
+                    connect(RemoteClient.builder(port(2)).timeout(Duration.ofHours(1)));
 
             assertThat(join(group.query(RemoteCounter.COUNT, null))).isEqualTo(2);
             assertThat(local.toCompletableFuture().state()).isNotEqualTo(Future.State.SUCCESS);

@@ -6,8 +6,11 @@ import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +28,8 @@ final class Discovery {
     /** The pause while no call needs the leader. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private record FirstQuery(CompletableFuture<?> attempt, PortNode node) {}
+
     private final ClientHost host;
 
     private final PortCalls calls;
@@ -35,6 +40,11 @@ final class Discovery {
 
     /** The client ports of the members, as far as they are known, by their nodes. */
     private Map<Integer, String> addresses = Map.of();
+
+    /** The unanswered linearizable queries that were sent before the leader was found. */
+    private final Set<FirstQuery> firstQueries = new LinkedHashSet<>();
+
+    private boolean hasFoundLeader;
 
     private long pauseNanos = PAUSE_NANOS_MIN;
     private long askedNanos;
@@ -64,6 +74,31 @@ final class Discovery {
     /** Completes when the first round has ended, with or without an answer. */
     CompletableFuture<Void> firstRound() {
         return firstRound;
+    }
+
+    /**
+     * Moves a new client's linearizable query to the leader once that is found, unless its replica has shown meanwhile
+     * that it keeps up. Waiting for the leader first would slow down every first query, and moving each would run a
+     * slow one twice.
+     */
+    void moveIfBehind(CompletableFuture<?> attempt, PortNode node) {
+        if (!hasFoundLeader) {
+            calls.silence().lastProbeOf(node);
+            FirstQuery query = new FirstQuery(attempt, node);
+            firstQueries.add(query);
+            attempt.whenComplete((reply, failure) -> firstQueries.remove(query));
+        }
+    }
+
+    private void onLeaderFound(String leader) {
+        hasFoundLeader = true;
+        for (FirstQuery query : List.copyOf(firstQueries)) {
+            if (!query.node.endpoint.equals(leader)
+                    && !calls.silence().lastProbeOf(query.node).isDone()) {
+                query.attempt.completeExceptionally(NoAnswer.behind(query.node.endpoint, leader));
+            }
+        }
+        firstQueries.clear();
     }
 
     /** Asks now, and soon again, since the leader may have changed. */
@@ -121,6 +156,7 @@ final class Discovery {
         if (reply.getLeader() == 0 && known.size() < reply.getMembersCount()) {
             pauseNanos = PAUSE_NANOS_MIN;
         }
+        hasFoundLeader |= reply.getLeader() == reply.getNode();
         String leader = addresses.get(reply.getLeader());
         return leader == null || reply.getLeader() == reply.getNode()
                 ? CompletableFuture.completedFuture(null)
@@ -132,6 +168,7 @@ final class Discovery {
         return calls.callOnce(endpoint, PortMethod.MEMBERS, request).thenAccept(reply -> {
             if (reply.getLeader() == reply.getNode()) {
                 calls.routes().prefer(endpoint);
+                onLeaderFound(endpoint);
             }
         });
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -113,9 +114,18 @@ public final class GroupClient {
         }
         PortCalls calls = isLinearizable ? atLeader : nearby;
         ObservedCall observed = receiver.observed();
-        CompletableFuture<QueryReply> asked = observed == null
-                ? calls.call(PortMethod.QUERY, request.build())
-                : calls.call(PortMethod.QUERY, traced(request, observed.headers()), observed);
+        QueryRequest query = observed == null ? request.build() : traced(request, observed.headers());
+        AtomicBoolean wasSent = new AtomicBoolean();
+        CompletableFuture<QueryReply> asked = calls.retry((node, nanos) -> {
+            if (observed != null && wasSent.getAndSet(true)) {
+                observed.onRetry(node.endpoint);
+            }
+            CompletableFuture<QueryReply> attempt = calls.limit(calls.send(node, PortMethod.QUERY, query), node, nanos);
+            if (isLinearizable) {
+                discovery.moveIfBehind(attempt, node);
+            }
+            return attempt;
+        });
         asked.whenComplete((reply, failure) -> {
             if (failure == null) {
                 receiver.onReply(reply);

@@ -10,10 +10,14 @@ public final class NoAnswer extends RuntimeException {
     private final Failure.Kind kind;
     private final boolean wasSent;
 
-    private NoAnswer(Failure.Kind kind, String message, boolean wasSent) {
+    /** Where the next attempt should go; empty for any replica. */
+    private final String leader;
+
+    private NoAnswer(Failure.Kind kind, String message, boolean wasSent, String leader) {
         super(message, null, false, false);
         this.kind = kind;
         this.wasSent = wasSent;
+        this.leader = leader;
     }
 
     /**
@@ -22,14 +26,18 @@ public final class NoAnswer extends RuntimeException {
      * @param wasSent whether the request may have reached the replica
      */
     public static NoAnswer broken(String endpoint, String reason, boolean wasSent) {
-        return new NoAnswer(Failure.Kind.BROKEN, endpoint + " did not answer (" + reason + ")", wasSent);
+        return new NoAnswer(Failure.Kind.BROKEN, endpoint + " did not answer (" + reason + ")", wasSent, "");
     }
 
     static NoAnswer silent(String endpoint) {
-        return new NoAnswer(Failure.Kind.SILENT, endpoint + " did not answer in time", true);
+        return new NoAnswer(Failure.Kind.SILENT, endpoint + " did not answer in time", true, "");
+    }
+
+    static NoAnswer behind(String endpoint, String leader) {
+        return new NoAnswer(Failure.Kind.SILENT, endpoint + " has not caught up with " + leader, true, leader);
     }
 
     Failure toFailure() {
-        return new Failure(kind, String.valueOf(getMessage()), wasSent, true, "", null, this);
+        return new Failure(kind, String.valueOf(getMessage()), wasSent, true, leader, null, this);
     }
 }

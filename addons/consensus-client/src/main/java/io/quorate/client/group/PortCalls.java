@@ -12,7 +12,6 @@ import io.quorate.calls.Request;
 import io.quorate.calls.Retries;
 import io.quorate.calls.RetryingCall;
 import io.quorate.calls.Routes;
-import io.quorate.support.observe.ObservedCall;
 import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -21,7 +20,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Makes calls that are safe to repeat, at one replica of a group after the other. */
@@ -60,18 +58,6 @@ final class PortCalls implements Client<PortNode> {
     /** Retries a call for the timeout. It fails with a {@link ConsensusException}. */
     <Q extends Message, A extends Message> CompletableFuture<A> call(PortMethod<Q, A> method, Q request) {
         return retry((node, nanos) -> limit(send(node, method, request), node, nanos));
-    }
-
-    /** The same for a call that reports its retries. */
-    <Q extends Message, A extends Message> CompletableFuture<A> call(
-            PortMethod<Q, A> method, Q request, ObservedCall observed) {
-        AtomicBoolean wasSent = new AtomicBoolean();
-        return retry((node, nanos) -> {
-            if (wasSent.getAndSet(true)) {
-                observed.onRetry(node.endpoint);
-            }
-            return limit(send(node, method, request), node, nanos);
-        });
     }
 
     /** Makes one attempt without a timeout, which only the client's cluster serves. */

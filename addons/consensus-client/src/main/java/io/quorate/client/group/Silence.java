@@ -64,6 +64,12 @@ final class Silence {
                 && !node.connection.hasCarriedBytesWithin(nanosMax);
     }
 
+    /** The reply to the last probe of a replica, which is sent now if there was none. */
+    CompletableFuture<?> lastProbeOf(PortNode node) {
+        Probe last = probes.get(node);
+        return (last == null ? probe(node, null, host.nanoTime()) : last).reply;
+    }
+
     private Probe probe(PortNode node, @Nullable Probe last, long now) {
         if (last != null) {
             last.reply.completeExceptionally(NoAnswer.silent(node.endpoint));
