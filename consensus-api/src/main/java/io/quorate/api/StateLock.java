@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * hold up the callbacks behind it. If the lock is held, the query is queued, and the thread that holds the lock runs it
  * afterwards. Changes and queries take turns, so neither starves. Internal.
  *
+ * <p>A change never waits for a {@link Remote} query that has not begun, unless changes have kept those from their turn
+ * for as long as the last turn took.
+ *
  * @hidden
  */
 public final class StateLock {
@@ -25,7 +28,18 @@ public final class StateLock {
     private static final int QUERIES_MAX = 1 << 16;
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /**
+     * The executor of a remote caller's query. Internal.
+     *
+     * @hidden
+     */
+    public interface Remote extends Executor {}
+
     private record Query<T>(Supplier<T> body, Executor executor, long queuedNanos, CompletableFuture<T> result) {
+
+        boolean isRemote() {
+            return executor instanceof Remote;
+        }
 
         /** Returns the task that completes the result. */
         Runnable run() {
@@ -51,6 +65,9 @@ public final class StateLock {
     /** Whether {@link #queries} has any. Written under this lock, which most queries so avoid. */
     private volatile boolean hasQueued;
 
+    /** From when remote queries go before a change. */
+    private volatile long remoteDueNanos = System.nanoTime();
+
     // The following fields are guarded by this.
     private final Deque<Query<?>> queries = new ArrayDeque<>(1);
     private final OverloadDetector detector = new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
@@ -60,6 +77,10 @@ public final class StateLock {
 
     /** Waits for exclusive use of the state. */
     public void lock() {
+        Query<?> next = hasQueued ? peek() : null;
+        if (next != null && next.isRemote() && System.nanoTime() - remoteDueNanos >= 0) {
+            runQueries(true);
+        }
         permit.acquireUninterruptibly();
     }
 
@@ -82,7 +103,7 @@ public final class StateLock {
 
     public void unlock() {
         permit.release();
-        runQueries();
+        runQueries(false);
     }
 
     /** @param executor runs the next turn if this query is left over from one */
@@ -105,23 +126,30 @@ public final class StateLock {
                 query.refuse(queries.size());
             }
         }
-        runQueries();
+        runQueries(query.isRemote());
         return query.result;
     }
 
     /**
      * Runs queued queries for one turn, if the state is not in use. Their futures complete after the lock is released,
      * so callbacks may queue further queries.
+     *
+     * @param takesRemote whether this thread may run remote queries; if not, the turn ends before the first
      */
-    private void runQueries() {
+    private void runQueries(boolean takesRemote) {
         if (!hasQueued || !tryLock()) {
             return;
         }
         List<Runnable> completions = new ArrayList<>();
-        long end = System.nanoTime() + TURN_NANOS;
+        long begun = System.nanoTime();
         try {
-            for (Query<?> next = poll(); next != null; next = System.nanoTime() - end < 0 ? poll() : null) {
+            for (Query<?> next = poll(takesRemote); next != null; ) {
                 completions.add(next.run());
+                long now = System.nanoTime();
+                if (next.isRemote()) {
+                    remoteDueNanos = now + Math.min(now - begun, TURN_NANOS);
+                }
+                next = now - begun < TURN_NANOS ? poll(takesRemote && !permit.hasQueuedThreads()) : null;
             }
             refuseExcess(completions);
         } finally {
@@ -129,7 +157,7 @@ public final class StateLock {
         }
         Query<?> left = peek();
         if (left != null) {
-            left.executor.execute(this::runQueries);
+            left.executor.execute(() -> runQueries(left.isRemote()));
         }
         completions.forEach(Runnable::run);
     }
@@ -137,7 +165,7 @@ public final class StateLock {
     private synchronized void refuseExcess(List<Runnable> completions) {
         long now = System.nanoTime();
         long waited = queries.isEmpty() ? 0 : now - queries.getFirst().queuedNanos;
-        int excess = detector.onSucceeded(completions.size(), queries.size(), waited, now);
+        int excess = completions.isEmpty() ? 0 : detector.onSucceeded(completions.size(), queries.size(), waited, now);
         int limit = detector.lengthMax();
         for (int i = 0; i < excess; i++) {
             Query<?> newest = queries.removeLast();
@@ -150,12 +178,11 @@ public final class StateLock {
         return queries.peekFirst();
     }
 
-    private synchronized @Nullable Query<?> poll() {
-        Query<?> next = queries.pollFirst();
-        while (next != null && next.result.isDone()) {
+    private synchronized @Nullable Query<?> poll(boolean takesRemote) {
+        while (!queries.isEmpty() && queries.getFirst().result.isDone()) {
             // Its caller has given up.
-            next = queries.pollFirst();
+            queries.removeFirst();
         }
-        return next;
+        return queries.isEmpty() || (queries.getFirst().isRemote() && !takesRemote) ? null : queries.removeFirst();
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class StateLockTest {
 
     private final StateLock lock = new StateLock();
-    private final List<Runnable> nextTurns = new ArrayList<>();
+    private final List<Runnable> nextTurns = new CopyOnWriteArrayList<>();
+    private final StateLock.Remote remote = nextTurns::add;
 
     private boolean queryAgain() {
         lock.query(this::queryAgain, nextTurns::add);
@@ -28,6 +31,56 @@ class StateLockTest {
         lock.unlock();
 
         assertThat(run).containsExactly("awaited");
+    }
+
+    @Test
+    void changeDoesNotRunTheRemoteQueriesThatItHasHeldUp() {
+        lock.lock();
+        CompletableFuture<?> query = lock.query(() -> true, remote).toCompletableFuture();
+
+        lock.unlock();
+        assertThat(query).isNotDone();
+
+        nextTurns.removeFirst().run();
+        assertThat(query).isCompleted();
+    }
+
+    @Test
+    void endlessChangesLetARemoteQueryGo() {
+        lock.lock();
+        CompletableFuture<?> query = lock.query(() -> true, remote).toCompletableFuture();
+        lock.unlock();
+
+        lock.lock();
+
+        assertThat(query).isCompleted();
+    }
+
+    @Test
+    void changeWaitsOnlyForTheRemoteQueryThatRuns() throws InterruptedException {
+        List<String> order = new CopyOnWriteArrayList<>();
+        Thread change = new Thread(() -> {
+            lock.lock();
+            order.add("change");
+            lock.unlock();
+        });
+        lock.lock();
+        lock.query(() -> startAndLetWait(change) && order.add("first"), remote);
+        lock.query(() -> order.add("second"), remote);
+        lock.unlock();
+
+        nextTurns.removeFirst().run();
+        change.join();
+
+        assertThat(order).containsExactly("first", "change");
+    }
+
+    private static boolean startAndLetWait(Thread change) {
+        change.start();
+        while (change.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+        }
+        return true;
     }
 
     @Test

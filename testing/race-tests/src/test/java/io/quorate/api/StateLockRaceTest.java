@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 class StateLockRaceTest {
 
-    @RaceTest(@Planted(in = StateLock.class, right = "permit.release(); runQueries();", wrong = "permit.release();"))
+    @RaceTest(
+            @Planted(in = StateLock.class, right = "permit.release(); runQueries(false);", wrong = "permit.release();"))
     void everyQueryRunsButNoneDuringAChange() {
         explore(50, () -> {
             StateLock lock = new StateLock();

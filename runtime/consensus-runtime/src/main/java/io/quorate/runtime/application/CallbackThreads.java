@@ -2,6 +2,7 @@ package io.quorate.runtime.application;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
+import io.quorate.api.StateLock;
 import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.thread.CallbackLane;
 import io.quorate.runtime.host.thread.CallbackPool;
@@ -117,17 +118,31 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     @Override
     public Target forCall() {
         Callback origin = CURRENT.get();
-        return new Target() {
-            @Override
-            public void run(Runnable task, int bytes) {
-                enqueue(origin, task, bytes);
-            }
+        return origin != null && origin.followsRemoteCall() ? new RemoteTarget(origin) : new CallTarget(origin);
+    }
 
-            @Override
-            public <T> CompletableFuture<T> newResult() {
-                return code.newResult(CallbackThreads.this);
-            }
-        };
+    private class CallTarget implements Target {
+        private final @Nullable Callback origin;
+
+        CallTarget(@Nullable Callback origin) {
+            this.origin = origin;
+        }
+
+        @Override
+        public void run(Runnable task, int bytes) {
+            enqueue(origin, task, bytes);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> newResult() {
+            return code.newResult(CallbackThreads.this);
+        }
+    }
+
+    private final class RemoteTarget extends CallTarget implements StateLock.Remote {
+        RemoteTarget(Callback origin) {
+            super(origin);
+        }
     }
 
     /** The task passes all lanes, whose callbacks may wait for it. */
@@ -213,6 +228,10 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
                 hasEnded = true;
                 CURRENT.set(null);
             }
+        }
+
+        boolean followsRemoteCall() {
+            return equals(remote) || (parent != null && parent.followsRemoteCall());
         }
 
         /** This callback or the nearest of its parents that still runs; null if none does. */
