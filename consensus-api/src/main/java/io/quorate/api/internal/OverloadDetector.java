@@ -9,13 +9,15 @@ import java.util.function.LongSupplier;
  *
  * <p>A long queue is no overload: a burst drains, and callers who wait for their answers keep it at one length. It is
  * overloaded once its calls wait long <em>and</em> it keeps growing, or once they are about to time out. It is judged
- * only when calls succeed, so an outage is no overload either.
+ * only when calls succeed, so an outage is no overload either. A server that is cold, or has lately paused, may soon be
+ * much faster, so its calls may wait longer.
  *
  * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing for a while, or has
  * run dry. Either can be chance if calls are few. So a short queue that soon grows again is overloaded again, before
  * its calls have waited long and without refusing them.
  *
- * <p>In figures: an overload ends after 1.8 s without a refusal, or once the queue has been empty for 0.5 s. If fewer
+ * <p>In figures: a long wait is 1.25 s. It is half of the timeout during the first 1,000 calls, and for 10 s after a
+ * pause of 0.5 s. An overload ends after 1.8 s without a refusal, or once the queue has been empty for 0.5 s. If fewer
  * than 16 calls fit into such a lull, only a second lull within 1.8 s ends it. If the queue grows again within 10 s of
  * the last refusal, the overload resumes after about 0.5 s, and the calls that wait by then, at most 3 s of work, are
  * still served. Those 10 s begin anew only if the resumed overload lasts for 5 s.
@@ -28,6 +30,12 @@ public final class OverloadDetector {
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_250);
 
     private static final double TIMEOUT_SHARE_MAX = 0.85;
+
+    /** The JVM compiles code by the number of its runs, however long those take. */
+    private static final int COLD_CALLS = 1_000;
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long UNSTEADY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Growth lasts once it has taken this many steps, each of a least size and duration. */
     private static final int GROWTH_STEPS = 4;
@@ -57,12 +65,16 @@ public final class OverloadDetector {
 
     private final LongSupplier nanoTime;
     private final long waitNanosMax;
+    private final long patientWaitNanos;
     private final RecentSum perSecond = new RecentSum(Duration.ofSeconds(1));
 
     private long succeededNanos;
+    private long successes;
 
-    /** When calls began to succeed again after a pause. */
+    /** When calls began to succeed again after an outage, and after the last pause, which may be much shorter. */
     private long resumedNanos;
+
+    private long pausedNanos;
 
     /** Whether the queue was empty at the last success, and since when it has been. */
     private boolean isDrained;
@@ -73,6 +85,9 @@ public final class OverloadDetector {
     private long steppedNanos;
     private int steppedLength;
     private boolean wasFull;
+
+    /** Whether the present growth would have been an overload of a steady server. */
+    private boolean isSuspect;
 
     private boolean isOverloaded;
     private int lengthMax;
@@ -93,9 +108,11 @@ public final class OverloadDetector {
     public OverloadDetector(Duration timeout, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.waitNanosMax = (long) (TIMEOUT_SHARE_MAX * timeout.toNanos());
+        this.patientWaitNanos = Math.max(LONG_WAIT_NANOS, timeout.toNanos() / 2);
         this.steppedNanos = nanoTime.getAsLong();
         this.succeededNanos = steppedNanos;
         this.resumedNanos = steppedNanos;
+        this.pausedNanos = steppedNanos - UNSTEADY_NANOS;
         this.lullNanos = steppedNanos;
         this.provenRefusalNanos = steppedNanos - RELAPSE_NANOS;
     }
@@ -138,11 +155,16 @@ public final class OverloadDetector {
      */
     public int onSucceeded(int count, int length, long waitedNanos, long nowNanos) {
         perSecond.add(count, nowNanos);
-        recordTimes(length, nowNanos);
+        successes += count;
+        recordTimes(length, waitedNanos, nowNanos);
         lengthMax = Math.max(OVERLOADED_LENGTH_MIN, (int) (OVERLOADED_SECONDS_OF_WORK * perSecond.get(nowNanos)));
         boolean isGrowing = takesStep(length, nowNanos) && steps >= GROWTH_STEPS;
+        boolean growsLate = isGrowing && waitedNanos > LONG_WAIT_NANOS;
+        boolean isSteady = successes >= COLD_CALLS && nowNanos - pausedNanos >= UNSTEADY_NANOS;
+        isSuspect |= growsLate;
         boolean waitsTooLong = (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
-                || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
+                || (growsLate && isSteady)
+                || (isSuspect && waitedNanos > patientWaitNanos);
         if (length <= lengthMax || !(waitsTooLong || hasRelapsed(length, nowNanos))) {
             return 0;
         }
@@ -151,6 +173,12 @@ public final class OverloadDetector {
         recordRefusal(nowNanos);
         forgetGrowth(waitsTooLong ? 0 : length);
         return waitsTooLong ? length - lengthMax : 0;
+    }
+
+    /** Whether the calls of a queue wait long, and the recent rate would not serve the last of them in time. */
+    public boolean isHopeless(int length, long waitedNanos, long nowNanos) {
+        return Math.min(waitedNanos, nowNanos - pausedNanos) > LONG_WAIT_NANOS
+                && length > perSecond.get(nowNanos) * waitNanosMax / TimeUnit.SECONDS.toNanos(1);
     }
 
     /**
@@ -181,7 +209,10 @@ public final class OverloadDetector {
         chanceNanos = (long) (TimeUnit.SECONDS.toNanos(CHANCE_CALLS) / perSecond.get(nowNanos));
     }
 
-    private void recordTimes(int length, long nowNanos) {
+    private void recordTimes(int length, long waitedNanos, long nowNanos) {
+        if (Math.min(waitedNanos, nowNanos - succeededNanos) >= PAUSE_NANOS) {
+            pausedNanos = nowNanos;
+        }
         if (nowNanos - succeededNanos > waitNanosMax / 2) {
             resumedNanos = nowNanos;
         }
@@ -213,6 +244,7 @@ public final class OverloadDetector {
         steps = 0;
         steppedLength = length;
         wasFull = false;
+        isSuspect = false;
     }
 
     /** The calls that the queue holds in an overload. */

@@ -199,6 +199,43 @@ class OverloadDetectorTest {
     }
 
     @Test
+    void aColdServerThatCatchesUpRefusesNothing() {
+        stepMillis = 100;
+        capacity = 2;
+        run(4, 10);
+        capacity = 100;
+        run(2, 10);
+
+        assertThat(refused).isZero();
+        assertThat(queue).isEmpty();
+    }
+
+    @Test
+    void aServerThatPausesAgainAndAgainRefusesNothing() {
+        run(5, 8);
+        for (int i = 0; i < 2; i++) {
+            capacity = 0;
+            run(1, 8);
+            capacity = 2;
+            run(1, 8);
+        }
+        capacity = 20;
+        run(5, 8);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void aColdServerThatStaysSlowRefusesOnceCallsHaveWaitedForHalfTheirTimeout() {
+        stepMillis = 100;
+        capacity = 2;
+        run(3, 20);
+        run(3, 2);
+
+        assertThat(queue.size()).isLessThan(10);
+    }
+
+    @Test
     void whatWouldTimeOutIsRefusedBefore() {
         arrive(20_000);
         run(9, 0);

@@ -29,6 +29,7 @@ public final class ApplyCost {
      */
     private long fixedNanos;
 
+    private volatile double commandsPerNano = Double.POSITIVE_INFINITY;
     private volatile long roundTripNanos;
     private volatile int window = Integer.MAX_VALUE;
     private volatile int batchMax = Integer.MAX_VALUE;
@@ -64,6 +65,7 @@ public final class ApplyCost {
         double kept = Math.min(0.5, StrictMath.exp(-nanos / MEMORY_NANOS));
         recentNanos = kept * recentNanos + nanos;
         recentCommands = kept * recentCommands + commands;
+        commandsPerNano = recentCommands / (recentNanos + 1);
         fixedNanos = commands == 1 ? nanos : Math.min(fixedNanos, nanos);
         long batchNanos = Math.max(BATCH_NANOS_MIN, BATCH_NANOS - waitedNanos) + fixedNanos;
         batchMax = commandsWithin(batchNanos);
@@ -78,6 +80,11 @@ public final class ApplyCost {
     /** The commands that one replica must have in flight to keep the state machine busy. */
     public int window() {
         return window;
+    }
+
+    /** Whether the state machine alone would take longer than this for so many commands. */
+    public boolean exceeds(int commands, long nanos) {
+        return commands > commandsPerNano * nanos;
     }
 
     /** The most commands for one batch. */

@@ -39,8 +39,8 @@ public final class OverloadWorlds implements SimServer {
     private static final long CLOSED_LOOP = 32_000;
     private static final long PAUSE = 42_000;
     private static final long OVERLOAD = 50_000;
-    private static final long LIGHT = 80_000;
-    private static final long END = 90_000;
+    private static final long LIGHT = 85_000;
+    private static final long END = 95_000;
 
     private record Call(long number, int node, long sent, long ended, Throwable failure) {
 
@@ -94,7 +94,8 @@ public final class OverloadWorlds implements SimServer {
     }
 
     private Optional<String> judge() {
-        long settled = OVERLOAD + 10_000;
+        // A cold queue is judged once its calls wait for 5 s, which takes over 10 s at twice the capacity.
+        long settled = OVERLOAD + 18_000;
         long recovered = LIGHT + 2_000 + 8 * roundTripMillis;
         long usualMillis = 300 + 4L * costMillis + 2 * roundTripMillis;
         return none("fails otherwise than by a refusal", call -> call.failure != null && !call.isRefused())

@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.internal.OverloadDetector;
+import io.quorate.support.ApplyCost;
 import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,6 +190,9 @@ public final class AdmissionQueue<T> {
             if (hasSucceeded) {
                 sentIn.onSucceeded(attempt.bytes, now);
                 excess = detector.onSucceeded(1, waiting.size(), waitedNanos(now), now);
+                if (excess == 0 && isOverloadedByCrowd(now)) {
+                    excess = detector.onServerOverloaded(waiting.size(), now);
+                }
             } else {
                 sentIn.onFailed(attempt.bytes);
             }
@@ -204,6 +208,19 @@ public final class AdmissionQueue<T> {
             Burst.run(this::drain);
         }
         refused.forEach(each -> each.result.completeExceptionally(overloaded.asException()));
+    }
+
+    /**
+     * Clients stop sending while they get no answers, so the queue of a crowd may stop growing far too long to be
+     * served. The recent rate alone does not prove that, since all but the state machine may still be cold.
+     */
+    private boolean isOverloadedByCrowd(long nowNanos) {
+        return waiting.callers() > 1
+                && detector.isHopeless(waiting.size(), waitedNanos(nowNanos), nowNanos)
+                && ApplyCost.of(engine)
+                        .filter(cost -> cost.exceeds(
+                                waiting.size(), limits.proposalTimeout().toNanos() / 2))
+                        .isPresent();
     }
 
     private long waitedNanos(long nowNanos) {

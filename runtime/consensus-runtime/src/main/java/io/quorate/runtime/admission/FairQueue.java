@@ -43,6 +43,10 @@ final class FairQueue<T> {
         return byArrival.size();
     }
 
+    int callers() {
+        return byCaller.size();
+    }
+
     int sizeOf(long caller) {
         Deque<T> items = byCaller.get(caller);
         return items == null ? 0 : items.size();

@@ -33,13 +33,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A world on healthy links in which 1, 20 or 200 remote clients offer ten times the load that the group can apply. One
- * further client stays modest.
+ * further client stays modest. A crowd of 200 begins with the commands of three seconds, as after a cold start.
  */
 public final class CrowdWorld implements SimServer {
 
     private static final int NODES = 3;
     private static final int FACTOR = 10;
     private static final int MODEST = 0;
+    private static final int BACKLOG_MILLIS = 3_000;
 
     // When each phase begins, in milliseconds.
     private static final long CONNECTING = 8_000;
@@ -216,7 +217,13 @@ public final class CrowdWorld implements SimServer {
                     .typed(Codec.LONG, Codec.LONG);
             submit(client, group);
 
-            at(OVERLOAD, () -> arrive(client, group, random));
+            int backlog = clients > 20 && client != MODEST ? FACTOR * BACKLOG_MILLIS / costMillis / clients : 0;
+            at(OVERLOAD, () -> {
+                for (int i = 0; i < backlog; i++) {
+                    submit(client, group);
+                }
+                arrive(client, group, random);
+            });
         }
 
         private void arrive(int client, RemoteGroup<Long, Long> group, SimRandom random) {

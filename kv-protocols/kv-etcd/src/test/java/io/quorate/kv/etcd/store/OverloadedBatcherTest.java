@@ -31,7 +31,7 @@ class OverloadedBatcherTest {
     void refusesTheExcessOfClientsButNoWorkThatHasBegun() {
         List<CompletableFuture<Result>> offered = new ArrayList<>();
         List<CompletableFuture<Result>> continued = new ArrayList<>();
-        for (int step = 0; step < 100; step++) {
+        for (int step = 0; step < 160; step++) {
             for (int i = 0; i < 5; i++) {
                 offered.add(batcher.offer(new Request.Revoke(i)));
             }
