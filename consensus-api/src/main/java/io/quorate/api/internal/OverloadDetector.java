@@ -177,7 +177,7 @@ public final class OverloadDetector {
 
     /** Whether the calls of a queue wait long, and the recent rate would not serve the last of them in time. */
     public boolean isHopeless(int length, long waitedNanos, long nowNanos) {
-        return Math.min(waitedNanos, nowNanos - pausedNanos) > LONG_WAIT_NANOS
+        return waitedNanos > LONG_WAIT_NANOS
                 && length > perSecond.get(nowNanos) * waitNanosMax / TimeUnit.SECONDS.toNanos(1);
     }
 

@@ -20,6 +20,9 @@ public final class ApplyCost {
     /** A batch that takes much longer than this replaces the earlier measurements. */
     private static final double MEMORY_NANOS = 20e6;
 
+    /** A pause, or the first use of a class, slows down fewer batches in a row. */
+    private static final int PACES = 8;
+
     private double recentNanos;
     private double recentCommands;
 
@@ -29,7 +32,12 @@ public final class ApplyCost {
      */
     private long fixedNanos;
 
-    private volatile double commandsPerNano = Double.POSITIVE_INFINITY;
+    /** The commands per nanosecond of the last batches, as a ring. A batch that has not run yet may be of any speed. */
+    private final double[] paces = new double[PACES];
+
+    private int nextPace;
+
+    private volatile double bestPace = Double.POSITIVE_INFINITY;
     private volatile long roundTripNanos;
     private volatile int window = Integer.MAX_VALUE;
     private volatile int batchMax = Integer.MAX_VALUE;
@@ -65,12 +73,22 @@ public final class ApplyCost {
         double kept = Math.min(0.5, StrictMath.exp(-nanos / MEMORY_NANOS));
         recentNanos = kept * recentNanos + nanos;
         recentCommands = kept * recentCommands + commands;
-        commandsPerNano = recentCommands / (recentNanos + 1);
+        recordPace(commands / (nanos + 1.0));
         fixedNanos = commands == 1 ? nanos : Math.min(fixedNanos, nanos);
         long batchNanos = Math.max(BATCH_NANOS_MIN, BATCH_NANOS - waitedNanos) + fixedNanos;
         batchMax = commandsWithin(batchNanos);
         // One batch runs and one waits, while a follower's further commands take two round trips.
         window = Math.max(2, commandsWithin(2 * (batchNanos + roundTripNanos)));
+    }
+
+    private void recordPace(double pace) {
+        paces[nextPace] = pace;
+        nextPace = (nextPace + 1) % PACES;
+        double best = 0;
+        for (double each : paces) {
+            best = Math.max(best, each == 0 ? Double.POSITIVE_INFINITY : each);
+        }
+        bestPace = best;
     }
 
     private int commandsWithin(long nanos) {
@@ -82,9 +100,9 @@ public final class ApplyCost {
         return window;
     }
 
-    /** Whether the state machine alone would take longer than this for so many commands. */
+    /** Whether the state machine alone would take longer than this for so many commands, at its best recent pace. */
     public boolean exceeds(int commands, long nanos) {
-        return commands > commandsPerNano * nanos;
+        return commands > bestPace * nanos;
     }
 
     /** The most commands for one batch. */

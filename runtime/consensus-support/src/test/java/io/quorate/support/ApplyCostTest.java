@@ -34,4 +34,21 @@ class ApplyCostTest {
 
         assertThat(cost.batchMax()).isGreaterThan(1_000);
     }
+
+    @Test
+    void onlyALastingSlownessMakesAQueueTooLong() {
+        ApplyCost measured = new ApplyCost();
+        measured.onBatch(1, 0, 1_000_000_000);
+        assertThat(measured.exceeds(100, 1_000_000_000))
+                .as("after a cold batch")
+                .isFalse();
+
+        for (int i = 0; i < 20; i++) {
+            measured.onBatch(100, 0, 100_000_000);
+        }
+        measured.onBatch(1, 0, 2_000_000_000);
+
+        assertThat(measured.exceeds(900, 1_000_000_000)).as("after a pause").isFalse();
+        assertThat(measured.exceeds(1_100, 1_000_000_000)).isTrue();
+    }
 }

@@ -212,7 +212,7 @@ public final class AdmissionQueue<T> {
 
     /**
      * Clients stop sending while they get no answers, so the queue of a crowd may stop growing far too long to be
-     * served. The recent rate alone does not prove that, since all but the state machine may still be cold.
+     * served. The recent rate alone does not prove that, since the replica may be cold, or have paused.
      */
     private boolean isOverloadedByCrowd(long nowNanos) {
         return waiting.callers() > 1
