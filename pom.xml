@@ -159,11 +159,12 @@
     <!-- The tags of the tests that do not run; see docs/internals/TESTING.md. -->
     <excludedGroups>slow,soak</excludedGroups>
     <!-- How many JVMs run a module's tests side by side: usually, where most tests wait for nodes,
-      and in it-tests, beside which no other module runs. Each JVM must load and compile the product
-      again, which pays off only for slow tests. -->
+      in it-tests, beside which no other module runs, and for its classes that start processes. Each
+      JVM must load and compile the product again, which pays off only for slow tests. -->
     <test.forks>1</test.forks>
     <test.forks.nodes>2</test.forks.nodes>
     <test.forks.last>2</test.forks.last>
+    <test.forks.processes>2</test.forks.processes>
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
@@ -1131,8 +1132,9 @@
       <properties>
         <excludedGroups>soak</excludedGroups>
         <test.forks>2</test.forks>
-        <test.forks.nodes>3</test.forks.nodes>
-        <test.forks.last>5</test.forks.last>
+        <test.forks.nodes>4</test.forks.nodes>
+        <test.forks.last>6</test.forks.last>
+        <test.forks.processes>5</test.forks.processes>
       </properties>
     </profile>
     <profile>

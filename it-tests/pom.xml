@@ -374,6 +374,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <forkCount>${test.forks.processes}</forkCount>
           <!-- The long tests begin first, so all forks end at about the same time. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>

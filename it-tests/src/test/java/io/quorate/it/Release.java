@@ -65,7 +65,7 @@ record Release(String version, Optional<String> commit) {
         return Checkout.root().resolve("it-tests/src/test/resources/releases").resolve(version);
     }
 
-    /** A built checkout of this release. The first call makes it from the history of this clone. */
+    /** A built checkout of this release. Unless {@code ./verify} has made it, the first call does. */
     Path checkout() throws IOException, InterruptedException {
         Path releases = Files.createDirectories(Checkout.root().resolve("it-tests/target/releases"));
         Path checkout = releases.resolve(commit.orElseThrow());
@@ -73,34 +73,13 @@ record Release(String version, Optional<String> commit) {
         try (FileChannel lock = FileChannel.open(
                 releases.resolve(version + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
-            if (Files.notExists(checkout.resolve("built"))) {
-                build(Files.createDirectories(checkout));
-                Files.createFile(checkout.resolve("built"));
+            if (Files.notExists(checkout)) {
+                String script = Checkout.root() + "/it-tests/build-releases";
+                String repository = "MAVEN_REPOSITORY=" + LinkedRepository.knownRepository();
+                OutsideProjects.run(releases, "", List.of("env", repository, script, version));
             }
         }
         return checkout;
-    }
-
-    private void build(Path checkout) throws IOException, InterruptedException {
-        String script = """
-                git -C "$1" archive -o "$PWD/sources.tar" "$2" || {
-                    echo "this clone lacks the release $2; if it is shallow, run: git fetch --unshallow"
-                    exit 1
-                }
-                tar -xf sources.tar &&
-                    mvn -B -ntp -q -Dquick -Dcommand -DskipTests -Druntime.skip -Dmaven.repo.local="$3" package
-                """;
-        OutsideProjects.run(
-                checkout,
-                "",
-                List.of(
-                        "sh",
-                        "-c",
-                        script,
-                        "sh",
-                        Checkout.root().toString(),
-                        commit.orElseThrow(),
-                        LinkedRepository.knownRepository().toString()));
     }
 
     @Override

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A rejected command stays rejected wherever the history goes, also under code that would succeed. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class VerdictHistoryTest {
+class FailedCommandHistoryTest {
 
     @TempDir
     private Path folder;
