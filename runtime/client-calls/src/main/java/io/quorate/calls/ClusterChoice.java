@@ -168,9 +168,45 @@ public final class ClusterChoice implements Supplier<String> {
      */
     public <A> CompletableFuture<A> call(
             String endpoint, boolean isAboutData, long timeoutNanos, LongFunction<CompletableFuture<A>> attempt) {
-        CompletableFuture<A> result = new CompletableFuture<>();
+        Outcome<A> result = new Outcome<>();
         send(endpoint, isAboutData, timeoutNanos, attempt, result);
         return result;
+    }
+
+    /**
+     * The result of a call, which cancels its attempt if it ends first. Every command has one, so it uses no stage for
+     * that.
+     */
+    private static final class Outcome<A> extends CompletableFuture<A> {
+        private volatile @Nullable CompletableFuture<A> attempt;
+
+        void follow(CompletableFuture<A> sent) {
+            attempt = sent;
+            cancelAttemptIf(isDone());
+        }
+
+        @Override
+        public boolean complete(A value) {
+            return cancelAttemptIf(super.complete(value));
+        }
+
+        @Override
+        public boolean completeExceptionally(Throwable failure) {
+            return cancelAttemptIf(super.completeExceptionally(failure));
+        }
+
+        @Override
+        public boolean cancel(boolean mayInterrupt) {
+            return cancelAttemptIf(super.cancel(mayInterrupt));
+        }
+
+        private boolean cancelAttemptIf(boolean hasEnded) {
+            CompletableFuture<A> sent = attempt;
+            if (hasEnded && sent != null && !sent.isDone()) {
+                sent.cancel(false);
+            }
+            return hasEnded;
+        }
     }
 
     private <A> void send(
@@ -178,15 +214,11 @@ public final class ClusterChoice implements Supplier<String> {
             boolean isAboutData,
             long timeoutNanos,
             LongFunction<CompletableFuture<A>> attempt,
-            CompletableFuture<A> result) {
+            Outcome<A> result) {
         String expected = get();
         long sentNanos = nanoTime.getAsLong();
         CompletableFuture<A> sent = attempt.apply(timeoutNanos);
-        result.whenComplete((reply, thrown) -> {
-            if (!sent.isDone()) {
-                sent.cancel(false);
-            }
-        });
+        result.follow(sent);
         sent.whenComplete((reply, thrown) -> {
             if (thrown == null) {
                 if (isAboutData) {

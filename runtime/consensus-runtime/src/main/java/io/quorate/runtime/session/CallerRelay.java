@@ -195,8 +195,7 @@ public final class CallerRelay {
         Supplier<CompletionStage<Applied>> send = () -> {
             order.check(session, call);
             limitKeptResults();
-            return attempts.send(session, call.sequence(), bytes, encoder, call.observed())
-                    .whenComplete((applied, failure) -> closeExcess());
+            return attempts.send(session, call.sequence(), bytes, encoder, call.observed());
         };
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
         Supplier<CompletionStage<Applied>> checked = () -> versioning.whenDecodable(call.command(), send);
@@ -207,7 +206,10 @@ public final class CallerRelay {
                         session,
                         call,
                         () -> admit(session, false, bytes, () -> versioning.whenAllowed(awaited, checked)))
-                .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
+                .thenCompose(applied -> {
+                    closeExcess();
+                    return positioned(resultOf(applied.outcome(), key), applied);
+                });
     }
 
     private Bytes encode(long session, SessionCommand.@Nullable Key key, CallerCommand call, Route.View view) {
