@@ -86,7 +86,7 @@ public final class OverloadDetector {
     private int steppedLength;
     private boolean wasFull;
 
-    /** Whether the present growth would have been an overload of a steady server. */
+    /** Whether a steady server would have been overloaded, and calls have waited long ever since. */
     private boolean isSuspect;
 
     private boolean isOverloaded;
@@ -161,7 +161,7 @@ public final class OverloadDetector {
         boolean isGrowing = takesStep(length, nowNanos) && steps >= GROWTH_STEPS;
         boolean growsLate = isGrowing && waitedNanos > LONG_WAIT_NANOS;
         boolean isSteady = successes >= COLD_CALLS && nowNanos - pausedNanos >= UNSTEADY_NANOS;
-        isSuspect |= growsLate;
+        isSuspect = growsLate || (isSuspect && waitedNanos > LONG_WAIT_NANOS);
         boolean waitsTooLong = (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
                 || (growsLate && isSteady)
                 || (isSuspect && waitedNanos > patientWaitNanos);
@@ -169,6 +169,7 @@ public final class OverloadDetector {
             return 0;
         }
         isOverloaded = true;
+        isSuspect = false;
         provenNanos = waitsTooLong ? nowNanos : nowNanos + RELAPSE_PROOF_NANOS;
         recordRefusal(nowNanos);
         forgetGrowth(waitsTooLong ? 0 : length);
@@ -244,7 +245,6 @@ public final class OverloadDetector {
         steps = 0;
         steppedLength = length;
         wasFull = false;
-        isSuspect = false;
     }
 
     /** The calls that the queue holds in an overload. */

@@ -230,7 +230,8 @@ class OverloadDetectorTest {
         stepMillis = 100;
         capacity = 2;
         run(3, 20);
-        run(3, 2);
+        // Clients send nothing further while they get no answers.
+        run(3, 0);
 
         assertThat(queue.size()).isLessThan(10);
     }

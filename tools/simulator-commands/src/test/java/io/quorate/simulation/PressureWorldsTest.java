@@ -71,9 +71,6 @@ class PressureWorldsTest {
                 in(RUNTIME + "session/CallerRelay", "all clients wait in one queue")
                         .was("queue.pass(session, bytes,")
                         .is("queue.pass(bytes,"),
-                in(RUNTIME + "admission/AdmissionQueue", "only a queue that grows is overloaded")
-                        .was("excess == 0 && isOverloadedByCrowd(now)")
-                        .is("false"),
                 in(RUNTIME + "session/CallerOrder", "the commands behind a refused one are sent")
                         .was("if (call.isOrdered()")
                         .is("if (false")

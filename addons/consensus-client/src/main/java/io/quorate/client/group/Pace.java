@@ -3,13 +3,19 @@ package io.quorate.client.group;
 import io.quorate.support.ResultWindow;
 
 /**
- * How many attempts a {@link Pipeline} may have in flight. After an overload it begins with as many as the replica has
- * just served, and each success allows one more.
+ * How many attempts a {@link Pipeline} may have in flight. It begins with a few, and after an overload with as many as
+ * the replica has just served. Each success allows one more, if at least half of them are in use. So the backlog of a
+ * crowd stays in its clients, where it costs the replica nothing, and can still be refused.
  */
 final class Pace {
 
+    private static final int FIRST_WINDOW = 32;
+
     private final ResultWindow results = new ResultWindow();
-    private int window = Session.WINDOW_SIZE;
+    private int window = FIRST_WINDOW;
+
+    /** The most attempts that have been in flight since the last overload. */
+    private int used;
 
     /** The successes since the last {@link #onInterrupted}. */
     private int served;
@@ -21,9 +27,15 @@ final class Pace {
         return inFlight < window && results.hasRoom(inFlight);
     }
 
+    void onSent(int inFlight) {
+        used = Math.max(used, inFlight);
+    }
+
     void onSucceeded(int resultBytes) {
         results.onResult(resultBytes);
-        window = Math.min(Session.WINDOW_SIZE, window + 1);
+        if (window < Math.min(Session.WINDOW_SIZE, 2 * used)) {
+            window++;
+        }
         served++;
         overloads = 0;
     }
@@ -40,6 +52,7 @@ final class Pace {
      */
     int onOverloaded() {
         window = Math.max(1, served);
+        used = 0;
         return served > 0 ? 0 : ++overloads;
     }
 }

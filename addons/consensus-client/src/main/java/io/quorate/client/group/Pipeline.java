@@ -160,6 +160,7 @@ final class Pipeline {
         PortNode node = calls.routes().node(endpoint);
         command.sentNanos = host.nanoTime();
         inFlight.add(command);
+        pace.onSent(inFlight.size());
         send(command, node).whenComplete((reply, thrown) -> {
             Failure failure = onOutcome(command, reply, thrown);
             hasProgressed = true;

@@ -2,21 +2,26 @@ package io.quorate.runtime.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineLimits;
 import io.quorate.runtime.host.MemoryBudget;
+import io.quorate.support.ApplyCost;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class AdmissionQueueTest {
 
     private long now;
+    private final ApplyCost cost = new ApplyCost();
     private final MemoryBudget memory = new MemoryBudget(64 << 20);
     private final AdmissionQueue<Boolean> queue = new AdmissionQueue<>(
-            null,
+            engineWith(cost),
             EngineLimits.DEFAULT,
             new PendingLimit(EngineLimits.DEFAULT, memory),
             this::tryPass,
@@ -28,6 +33,13 @@ class AdmissionQueueTest {
 
     private boolean isGateOpen = true;
     private Runnable wake;
+
+    private static ConsensusEngine engineWith(ApplyCost cost) {
+        return (ConsensusEngine) Proxy.newProxyInstance(
+                AdmissionQueueTest.class.getClassLoader(),
+                new Class<?>[] {ConsensusEngine.class, ApplyCost.Source.class},
+                (engine, method, arguments) -> Optional.of(cost));
+    }
 
     private boolean tryPass(long nowNanos, Runnable later) {
         wake = later;
@@ -69,6 +81,35 @@ class AdmissionQueueTest {
                 .filteredOn(CompletableFuture::isCompletedExceptionally)
                 .hasSize(10_000 - begun.size());
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void theBacklogOfACrowdIsRefusedAlthoughItDoesNotGrow() {
+        assertThat(refusedOfACrowd(10_000_000)).isGreaterThan(2_500);
+    }
+
+    @Test
+    void theBacklogOfACrowdWaitsIfTheStateMachineIsNotWhatHoldsItUp() {
+        assertThat(refusedOfACrowd(100_000)).isZero();
+    }
+
+    /** Serves 20 callers with 3,000 attempts for two seconds, at 100 a second. */
+    private long refusedOfACrowd(long applyNanos) {
+        for (int i = 0; i < 3_000; i++) {
+            results.add(queue.pass(i % 20, 1, () -> {
+                        inFlight.add(new CompletableFuture<>());
+                        return inFlight.getLast();
+                    })
+                    .toCompletableFuture());
+        }
+        for (int step = 0; step < 200 && !inFlight.isEmpty(); step++) {
+            now += 10_000_000;
+            cost.onBatch(1, 0, applyNanos);
+            inFlight.remove().complete(true);
+        }
+        return results.stream()
+                .filter(CompletableFuture::isCompletedExceptionally)
+                .count();
     }
 
     @Test
