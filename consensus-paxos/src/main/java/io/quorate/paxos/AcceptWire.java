@@ -10,6 +10,7 @@ import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.v1.AcceptBody;
 import io.quorate.paxos.v1.ItemBody;
 import io.quorate.paxos.v1.PaxosEnvelope;
+import io.quorate.runtime.core.EarlyCommit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ final class AcceptWire {
     private static final int BASE_TAG = numberTag(AcceptBody.BASE_FIELD_NUMBER);
     private static final int COMMITTED_TAG = numberTag(AcceptBody.COMMITTED_FIELD_NUMBER);
     private static final int ITEMS_TAG = lengthTag(AcceptBody.ITEMS_FIELD_NUMBER);
+    private static final int EARLY_TAG = numberTag(AcceptBody.EARLY_COMMIT_FIELD_NUMBER);
+    private static final int BOOT_TAG = fixedTag(AcceptBody.EARLY_COMMIT_BOOT_FIELD_NUMBER);
     private static final int SLOT_TAG = numberTag(ItemBody.SLOT_FIELD_NUMBER);
     private static final int ITEM_BALLOT_TAG = fixedTag(ItemBody.BALLOT_FIELD_NUMBER);
     private static final int KIND_TAG = numberTag(ItemBody.KIND_FIELD_NUMBER);
@@ -75,6 +78,8 @@ final class AcceptWire {
             out.writeUInt32NoTag(itemBytes(item, accept.ballot()));
             write(item, accept.ballot(), out);
         }
+        number(out, AcceptBody.EARLY_COMMIT_FIELD_NUMBER, accept.early().position());
+        fixed(out, AcceptBody.EARLY_COMMIT_BOOT_FIELD_NUMBER, accept.early().boot());
     }
 
     private static void write(Item item, long messageBallot, CodedOutputStream out) throws IOException {
@@ -99,7 +104,12 @@ final class AcceptWire {
         int bytes = fixedBytes(AcceptBody.BALLOT_FIELD_NUMBER, accept.ballot())
                 + numberBytes(AcceptBody.SEQ_FIELD_NUMBER, accept.seq())
                 + numberBytes(AcceptBody.BASE_FIELD_NUMBER, accept.base())
-                + numberBytes(AcceptBody.COMMITTED_FIELD_NUMBER, accept.committed());
+                + numberBytes(AcceptBody.COMMITTED_FIELD_NUMBER, accept.committed())
+                + numberBytes(
+                        AcceptBody.EARLY_COMMIT_FIELD_NUMBER, accept.early().position())
+                + fixedBytes(
+                        AcceptBody.EARLY_COMMIT_BOOT_FIELD_NUMBER,
+                        accept.early().boot());
         for (Item item : accept.items()) {
             int size = itemBytes(item, accept.ballot());
             bytes = Math.addExact(bytes, lengthBytes(AcceptBody.ITEMS_FIELD_NUMBER, size));
@@ -174,6 +184,8 @@ final class AcceptWire {
         long seq = 0;
         long base = 0;
         long committed = 0;
+        long early = 0;
+        long boot = 0;
         List<Read> items = new ArrayList<>();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (tag == ITEMS_TAG) {
@@ -188,11 +200,15 @@ final class AcceptWire {
                 base = in.readUInt64();
             } else if (tag == COMMITTED_TAG) {
                 committed = in.readUInt64();
+            } else if (tag == EARLY_TAG) {
+                early = in.readUInt64();
+            } else if (tag == BOOT_TAG) {
+                boot = in.readFixed64();
             } else {
                 skip(in, tag);
             }
         }
-        return PaxosDecoder.accept(ballot, seq, base, committed, items);
+        return PaxosDecoder.accept(ballot, seq, base, committed, items, new EarlyCommit(early, boot));
     }
 
     /** The fields of an item as they were decoded, before validation. */

@@ -36,6 +36,7 @@ import io.quorate.paxos.v1.ProbeReplyBody;
 import io.quorate.paxos.v1.PromiseBody;
 import io.quorate.paxos.v1.ReadReplyBody;
 import io.quorate.paxos.v1.ReportBody;
+import io.quorate.runtime.core.EarlyCommit;
 import io.quorate.runtime.core.Priority;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,9 @@ final class PaxosDecoder {
             case READ_INDEX ->
                 new ReadIndex(
                         envelope.getReadIndex().getBootId(),
-                        number(envelope.getReadIndex().getId()));
+                        number(envelope.getReadIndex().getId()),
+                        ballot(envelope.getReadIndex().getPromised()),
+                        envelope.getReadIndex().getTakesProvisional());
             case READ_INDEX_REPLY -> readIndexReply(envelope.getReadIndexReply());
             case QUORUM_READ ->
                 new QuorumRead(
@@ -120,7 +123,13 @@ final class PaxosDecoder {
 
     private static ReadIndexReply readIndexReply(ReadReplyBody body) {
         long position = body.getPosition() == -1 ? -1 : number(body.getPosition());
-        return new ReadIndexReply(body.getBootId(), number(body.getId()), position);
+        return new ReadIndexReply(
+                body.getBootId(),
+                number(body.getId()),
+                position,
+                ballot(body.getPromised()),
+                number(body.getProvisional()),
+                number(body.getConfiguration()));
     }
 
     private static QuorumReadReply quorumReadReply(ReadReplyBody body) {
@@ -163,13 +172,15 @@ final class PaxosDecoder {
     }
 
     /** Checks the fields of an {@link Accept}. */
-    static Accept accept(long ballot, long seq, long base, long committed, List<AcceptWire.Read> read) {
+    static Accept accept(
+            long ballot, long seq, long base, long committed, List<AcceptWire.Read> read, EarlyCommit early) {
         requiredBallot(ballot);
+        number(early.position());
         List<Item> items = new ArrayList<>(read.size());
         for (AcceptWire.Read item : read) {
             items.add(item(item, ballot));
         }
-        return new Accept(ballot, number(seq), number(base), number(committed), items);
+        return new Accept(ballot, number(seq), number(base), number(committed), items, early);
     }
 
     private static List<Item> items(List<ItemBody> bodies) {
@@ -227,7 +238,8 @@ final class PaxosDecoder {
                 ranges,
                 number(body.getDecided()),
                 number(body.getPromiseMillis()),
-                !body.getNeverLeads());
+                !body.getNeverLeads(),
+                body.getBoot());
     }
 
     /** Validates the ballot of a leader or candidate, which must not be {@link Ballot#NONE}. */

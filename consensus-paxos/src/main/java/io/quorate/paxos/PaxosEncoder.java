@@ -103,9 +103,15 @@ final class PaxosEncoder {
                         LeadNowBody.newBuilder().setBallot(transfer.ballot()).setRequested(transfer.requested()));
             case PriorityQuery query -> envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
             case PriorityReply reply -> envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
-            case ReadIndex request -> envelope.setReadIndex(read(request.bootId(), request.id()));
+            case ReadIndex request ->
+                envelope.setReadIndex(read(request.bootId(), request.id())
+                        .setPromised(request.promised())
+                        .setTakesProvisional(request.takesProvisional()));
             case ReadIndexReply reply ->
-                envelope.setReadIndexReply(readReply(reply.bootId(), reply.id(), reply.position()));
+                envelope.setReadIndexReply(readReply(reply.bootId(), reply.id(), reply.position())
+                        .setPromised(reply.promised())
+                        .setProvisional(reply.provisional())
+                        .setConfiguration(reply.configuration()));
             case QuorumRead request -> envelope.setQuorumRead(read(request.bootId(), request.id()));
             case QuorumReadReply reply ->
                 envelope.setQuorumReadReply(readReply(reply.bootId(), reply.id(), reply.newest()));
@@ -117,16 +123,12 @@ final class PaxosEncoder {
         return PriorityBody.newBuilder().setBallot(ballot).setPriority(priority).build();
     }
 
-    private static ReadBody read(long bootId, long id) {
-        return ReadBody.newBuilder().setBootId(bootId).setId(id).build();
+    private static ReadBody.Builder read(long bootId, long id) {
+        return ReadBody.newBuilder().setBootId(bootId).setId(id);
     }
 
-    private static ReadReplyBody readReply(long bootId, long id, long position) {
-        return ReadReplyBody.newBuilder()
-                .setBootId(bootId)
-                .setId(id)
-                .setPosition(position)
-                .build();
+    private static ReadReplyBody.Builder readReply(long bootId, long id, long position) {
+        return ReadReplyBody.newBuilder().setBootId(bootId).setId(id).setPosition(position);
     }
 
     private static ItemBody encodeItem(Item item) {
@@ -146,7 +148,8 @@ final class PaxosEncoder {
                 .setSeq(accepted.seq())
                 .setDecided(accepted.decided())
                 .setPromiseMillis(accepted.promiseMillis())
-                .setNeverLeads(!accepted.mayLead());
+                .setNeverLeads(!accepted.mayLead())
+                .setBoot(accepted.boot());
         for (Range range : accepted.ranges()) {
             body.addBounds(range.first()).addBounds(range.last());
         }

@@ -13,6 +13,7 @@ import io.quorate.paxos.core.Configuration;
 import io.quorate.paxos.core.Generators;
 import io.quorate.paxos.core.Item;
 import io.quorate.paxos.core.PaxosMessage;
+import io.quorate.runtime.core.EarlyCommit;
 import java.util.List;
 import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
@@ -68,22 +69,24 @@ class PaxosCodecPropertiesTest {
                         n[0],
                         n[1],
                         n[2],
-                        map(items, item -> new Item(item.slot(), ballot, item.era(), item.value()))),
+                        map(items, item -> new Item(item.slot(), ballot, item.era(), item.value())),
+                        new EarlyCommit(n[3], -n[0])),
                 new PaxosMessage.Accepted(
                         ballot,
                         n[0],
                         map(items, item -> new PaxosMessage.Range(item.era(), item.slot())),
                         n[1],
                         n[2],
-                        flag),
+                        flag,
+                        -n[3]),
                 new PaxosMessage.Learn(n[0], n[1]),
                 new PaxosMessage.Learned(items, n[0]),
                 new PaxosMessage.SnapshotNote(n[0]),
                 new PaxosMessage.LeadNow(ballot, flag),
                 new PaxosMessage.PriorityQuery(ballot, priority),
                 new PaxosMessage.PriorityReply(ballot, priority),
-                new PaxosMessage.ReadIndex(-n[0], n[1]),
-                new PaxosMessage.ReadIndexReply(-n[0], n[1], n[2] - 1),
+                new PaxosMessage.ReadIndex(-n[0], n[1], ballot, n[2] % 2 == 0),
+                new PaxosMessage.ReadIndexReply(-n[0], n[1], n[2] - 1, ballot, n[3], n[0]),
                 new PaxosMessage.QuorumRead(-n[0], n[1]),
                 new PaxosMessage.QuorumReadReply(-n[0], n[1], n[2]));
         assertThat(all).hasSameSizeAs(PaxosMessage.class.getPermittedSubclasses());

@@ -66,7 +66,7 @@ class PaxosCodecTest {
             new PaxosMessage.LeadNow(BALLOT, true),
             new PaxosMessage.PriorityQuery(BALLOT, 0),
             new PaxosMessage.PriorityReply(BALLOT, 100),
-            new PaxosMessage.ReadIndex(-8, 1),
+            new PaxosMessage.ReadIndex(-8, 1, 0, false),
             new PaxosMessage.ReadIndexReply(-8, 1, -1),
             new PaxosMessage.QuorumRead(-8, 1),
             new PaxosMessage.QuorumReadReply(-8, 1, 12));

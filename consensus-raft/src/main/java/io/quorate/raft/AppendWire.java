@@ -9,6 +9,7 @@ import io.quorate.raft.core.Entry;
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.v1.AppendRequest;
 import io.quorate.raft.v1.RaftEnvelope;
+import io.quorate.runtime.core.EarlyCommit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ final class AppendWire {
 
     private static final int BODY_TAG = lengthTag(RaftEnvelope.APPEND_ENTRIES_FIELD_NUMBER);
     private static final int ENTRIES_TAG = lengthTag(AppendRequest.ENTRIES_FIELD_NUMBER);
+
+    private static final int BOOT_TAG =
+            (AppendRequest.EARLY_COMMIT_BOOT_FIELD_NUMBER << 3) | WireFormat.WIRETYPE_FIXED64;
 
     private AppendWire() {}
 
@@ -63,6 +67,11 @@ final class AppendWire {
             out.writeUInt32NoTag(entry.encoded().size());
             out.write(entry.encoded().asByteBuffer());
         }
+        number(out, AppendRequest.EARLY_COMMIT_FIELD_NUMBER, append.early().position());
+        if (append.early().boot() != 0) {
+            out.writeFixed64(
+                    AppendRequest.EARLY_COMMIT_BOOT_FIELD_NUMBER, append.early().boot());
+        }
     }
 
     private static int contentBytes(AppendEntries append) {
@@ -71,7 +80,13 @@ final class AppendWire {
                 + numberBytes(AppendRequest.PREV_LOG_TERM_FIELD_NUMBER, append.prevLogTerm())
                 + numberBytes(AppendRequest.LEADER_COMMIT_FIELD_NUMBER, append.leaderCommit())
                 + numberBytes(AppendRequest.SESSION_FIELD_NUMBER, append.session())
-                + numberBytes(AppendRequest.SEQUENCE_FIELD_NUMBER, append.sequence());
+                + numberBytes(AppendRequest.SEQUENCE_FIELD_NUMBER, append.sequence())
+                + numberBytes(
+                        AppendRequest.EARLY_COMMIT_FIELD_NUMBER, append.early().position());
+        if (append.early().boot() != 0) {
+            bytes += CodedOutputStream.computeFixed64Size(
+                    AppendRequest.EARLY_COMMIT_BOOT_FIELD_NUMBER, append.early().boot());
+        }
         for (Entry entry : append.entries()) {
             int all = lengthBytes(
                     AppendRequest.ENTRIES_FIELD_NUMBER, entry.encoded().size());
@@ -121,7 +136,8 @@ final class AppendWire {
     static AppendEntries decode(byte[] envelope, int start) throws IOException {
         CodedInputStream in = body(envelope, start);
         in.readRawVarint32();
-        long[] numbers = new long[AppendRequest.SEQUENCE_FIELD_NUMBER + 1];
+        long[] numbers = new long[AppendRequest.EARLY_COMMIT_FIELD_NUMBER + 1];
+        long boot = 0;
         List<Entry> entries = new ArrayList<>();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int field = WireFormat.getTagFieldNumber(tag);
@@ -132,6 +148,8 @@ final class AppendWire {
                 entries.add(Entry.decode(Bytes.wrap(envelope, at, size)));
             } else if (tag == numberTag(field) && field < numbers.length) {
                 numbers[field] = RaftDecoder.number(in.readUInt64());
+            } else if (tag == BOOT_TAG) {
+                boot = in.readFixed64();
             } else if (!in.skipField(tag)) {
                 throw new InvalidProtocolBufferException("a group ends that did not begin");
             }
@@ -143,6 +161,7 @@ final class AppendWire {
                 numbers[AppendRequest.LEADER_COMMIT_FIELD_NUMBER],
                 entries,
                 numbers[AppendRequest.SESSION_FIELD_NUMBER],
-                numbers[AppendRequest.SEQUENCE_FIELD_NUMBER]);
+                numbers[AppendRequest.SEQUENCE_FIELD_NUMBER],
+                new EarlyCommit(numbers[AppendRequest.EARLY_COMMIT_FIELD_NUMBER], boot));
     }
 }

@@ -103,7 +103,8 @@ final class RaftDecoder {
                 number(reply.getSession()),
                 number(reply.getSequence()),
                 number(reply.getPromiseMillis()),
-                reply.hasPriority() ? priority(reply.getPriority()) : AppendEntriesReply.NO_CLAIM);
+                reply.hasPriority() ? priority(reply.getPriority()) : AppendEntriesReply.NO_CLAIM,
+                reply.getBoot());
     }
 
     private static int priority(int priority) {
@@ -119,7 +120,11 @@ final class RaftDecoder {
     }
 
     private static ReadIndex readIndex(ReadIndexRequest request) {
-        return new ReadIndex(number(request.getTerm()), number(request.getBootCount()), number(request.getId()));
+        return new ReadIndex(
+                number(request.getTerm()),
+                number(request.getBootCount()),
+                number(request.getId()),
+                request.getTakesProvisional());
     }
 
     private static ReadIndexReply readIndexReply(ReadIndexResponse reply) {
@@ -128,7 +133,8 @@ final class RaftDecoder {
                 number(reply.getBootCount()),
                 number(reply.getId()),
                 reply.getConfirmed(),
-                number(reply.getIndex()));
+                number(reply.getIndex()),
+                number(reply.getConfiguration()));
     }
 
     static long number(long number) {

@@ -89,7 +89,8 @@ final class RaftEncoder implements RaftMessage.Encoder {
                 .setConflictTerm(message.conflictTerm())
                 .setSession(message.session())
                 .setSequence(message.sequence())
-                .setPromiseMillis(message.promiseMillis());
+                .setPromiseMillis(message.promiseMillis())
+                .setBoot(message.boot());
         if (message.priority() != AppendEntriesReply.NO_CLAIM) {
             reply.setPriority(message.priority());
         }
@@ -118,7 +119,8 @@ final class RaftEncoder implements RaftMessage.Encoder {
                 .setReadIndex(ReadIndexRequest.newBuilder()
                         .setTerm(message.term())
                         .setBootCount(message.bootCount())
-                        .setId(message.id())));
+                        .setId(message.id())
+                        .setTakesProvisional(message.takesProvisional())));
     }
 
     @Override
@@ -129,6 +131,7 @@ final class RaftEncoder implements RaftMessage.Encoder {
                         .setBootCount(message.bootCount())
                         .setId(message.id())
                         .setConfirmed(message.confirmed())
-                        .setIndex(message.index())));
+                        .setIndex(message.index())
+                        .setConfiguration(message.configuration())));
     }
 }

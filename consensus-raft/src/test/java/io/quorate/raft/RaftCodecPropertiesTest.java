@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.raft.core.Entry;
 import io.quorate.raft.core.RaftMessage;
+import io.quorate.runtime.core.EarlyCommit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +42,11 @@ class RaftCodecPropertiesTest {
                 new RaftMessage.RequestVoteReply(n[0], flag),
                 appendEntries(n, commands),
                 new RaftMessage.AppendEntriesReply(
-                        n[0], flag, n[1], n[2], n[3], n[4], n[5], n[6], n[7], (int) (n[7] % 102) - 1),
+                        n[0], flag, n[1], n[2], n[3], n[4], n[5], n[6], n[7], (int) (n[7] % 102) - 1, -n[1]),
                 new RaftMessage.InstallSnapshot(n[0], n[1], n[2]),
                 new RaftMessage.TimeoutNow(n[0], flag),
-                new RaftMessage.ReadIndex(n[0], n[1], n[2]),
-                new RaftMessage.ReadIndexReply(n[0], n[1], n[2], flag, n[3]));
+                new RaftMessage.ReadIndex(n[0], n[1], n[2], flag),
+                new RaftMessage.ReadIndexReply(n[0], n[1], n[2], flag, n[3], n[4]));
     }
 
     private static RaftMessage appendEntries(long[] n, List<Bytes> commands) {
@@ -57,7 +58,8 @@ class RaftCodecPropertiesTest {
             head.putLong(previous + entries.size() + 1).putLong(term);
             entries.add(Entry.decode(Bytes.wrap(head.array()).concat(command)));
         }
-        return new RaftMessage.AppendEntries(term, previous, Math.min(term, n[2]), n[3], entries, n[4], n[5]);
+        return new RaftMessage.AppendEntries(
+                term, previous, Math.min(term, n[2]), n[3], entries, n[4], n[5], new EarlyCommit(n[6], -n[7]));
     }
 
     @Provide

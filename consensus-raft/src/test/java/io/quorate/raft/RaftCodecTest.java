@@ -32,7 +32,7 @@ class RaftCodecTest {
             new RaftMessage.AppendEntriesReply(3, false, 2, 0, 1, 1, 4, 5, 6),
             new RaftMessage.InstallSnapshot(3, 2, 1),
             new RaftMessage.TimeoutNow(3),
-            new RaftMessage.ReadIndex(3, 2, 1),
+            new RaftMessage.ReadIndex(3, 2, 1, false),
             new RaftMessage.ReadIndexReply(3, 2, 1, true, 9));
 
     private final RaftCodec codec = new RaftCodec();

@@ -25,9 +25,9 @@ class SoakCoverageTest {
     private static final Pattern TEST =
             Pattern.compile("(?ms)^    (@(?:Test|ParameterizedTest|Seeded)\\b.*?)^    void (\\w+)\\((.*?)^    }");
 
-    /** Such a test expects a failure, or compares two runs of a world. */
+    /** Such a test expects a failure, compares two runs of a world, or is an exhaustive search. */
     private static final Pattern OF_NO_KIND =
-            Pattern.compile("^\\w*(Mistake|Bug|IsFound)|assertThatThrownBy|\\bhash(OfWorld|es)?\\(");
+            Pattern.compile("^everySchedule|^\\w*(Mistake|Bug|IsFound)|assertThatThrownBy|\\bhash(OfWorld|es)?\\(");
 
     /** These tests repeat a single seed of a kind that another test has. */
     private static final Set<String> OF_KNOWN_SEEDS = Set.of(

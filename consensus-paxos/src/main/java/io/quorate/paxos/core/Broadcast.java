@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.CommitNotice;
+import io.quorate.runtime.core.EarlyCommit;
 import io.quorate.runtime.core.FastestQuorum;
 import io.quorate.runtime.core.LinkQueue;
 import java.util.Collection;
@@ -105,6 +106,13 @@ final class Broadcast {
             sendTo(peer, heartbeat, effects);
         }
         fastest.onHeartbeat();
+    }
+
+    /** Sends one peer a heartbeat. The early commit must end before its backlog. */
+    void send(NodeId peer, long committed, EarlyCommit early, Effects<PaxosMessage> effects) {
+        seq++;
+        long sentUpTo = peers.backlog(peer).sentUpTo();
+        effects.send(peer, new Accept(ballot, seq, base, Math.min(committed, sentUpTo), List.of(), early));
     }
 
     /** As {@link #send}, but not to a peer with a backlog, which hears of no later commit yet. */

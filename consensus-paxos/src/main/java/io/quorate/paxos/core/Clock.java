@@ -24,6 +24,11 @@ final class Clock {
         return roundTripTicks;
     }
 
+    /** Whether a voter is so far away that further messages are worth saving a round trip. */
+    boolean isFarFromVoters() {
+        return roundTripTicks > 0;
+    }
+
     void onRoundTrip(int ticks) {
         roundTripTicks = ticks;
     }

@@ -33,6 +33,9 @@ final class Flights {
     private Quorums quorums;
     private long bytes;
 
+    /** This node has durably accepted all open proposals up to this slot. */
+    private long ownUpTo;
+
     Flights(NodeId self, Quorums quorums) {
         this.self = self;
         this.quorums = quorums;
@@ -54,6 +57,11 @@ final class Flights {
     /** The commit position: all slots up to this one are chosen. */
     long committed() {
         return open.first() - 1;
+    }
+
+    /** The slot up to which each proposal is chosen, or durably accepted by this node. */
+    long durable() {
+        return Math.max(ownUpTo, committed());
     }
 
     boolean isEmpty() {
@@ -193,6 +201,10 @@ final class Flights {
             }
         }
         commit();
+        long own = quorums.bit(self);
+        while (durable() + 1 < open.end() && (open.at(durable() + 1).acceptedBy & own) != 0) {
+            ownUpTo = durable() + 1;
+        }
     }
 
     private void count(Flight flight, long bit, Acceptor acceptor) {

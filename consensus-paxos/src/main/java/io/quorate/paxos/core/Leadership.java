@@ -13,6 +13,7 @@ import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeaderLease;
 import io.quorate.runtime.core.LeasePromise;
+import io.quorate.runtime.core.WaitingFollowers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ final class Leadership {
     private final Broadcast broadcast;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final ReadRounds reads = new ReadRounds();
+    private final WaitingFollowers<PaxosMessage> followers;
     private final LeaderLease lease;
     private final LeasePromise leasePromise;
     private List<Item> unsent = new ArrayList<>();
@@ -60,6 +62,8 @@ final class Leadership {
         this.quorums = configuration.quorums();
         this.flights = new Flights(node.self(), quorums);
         this.broadcast = new Broadcast(ballot, won.base(), config, peers, node.clock());
+        this.followers =
+                new WaitingFollowers<>(new LeaderView(node, this, flights, broadcast), config.leasePercent() > 0);
     }
 
     long ballot() {
@@ -302,6 +306,7 @@ final class Leadership {
                 message.ballot(),
                 ballot);
         peers.onAccepted(from, message, leasePromise.isMetBy(message.promiseMillis()), now);
+        followers.onReply(from, message.boot());
         flights.accepted(from, message.ranges(), acceptor);
         if (!message.ranges().isEmpty() && peers.ids().contains(from)) {
             flights.missedAt(from).onAccepted(message);
@@ -360,6 +365,9 @@ final class Leadership {
         reads.add(reader);
         if (reader.requester().isPresent()) {
             broadcast.onFollowerRead();
+            if (followers.needsNotice(reader.requester().get())) {
+                broadcast.await(followers.readIndex());
+            }
         }
     }
 
@@ -367,14 +375,14 @@ final class Leadership {
      * Assigns the read index to the waiting reads. They are released once a quorum has acknowledged the next round of
      * messages, which confirms that this node still leads.
      */
-    void startReads(long decided) {
+    void startReads() {
         if (isComplete() && next == null) {
-            reads.begin(Math.max(committed(), decided), broadcast.nextSeq());
+            reads.begin(followers.readIndex(), broadcast.nextSeq());
         }
     }
 
-    void releaseReads(ReadRounds.Release release) {
-        reads.release(this::isConfirmed, broadcast::onReadsConfirmed, release);
+    void releaseReads(long decided, ReadRounds.Release release) {
+        reads.release(Math.max(committed(), decided), this::isConfirmed, broadcast::onReadsConfirmed, release);
     }
 
     private boolean isConfirmed(long neededSeq) {
@@ -401,6 +409,10 @@ final class Leadership {
         return leasePromise.millis() == 0 || !isComplete() || next != null
                 ? -1
                 : lease.since(seq -> quorums.canAccept(peers.bound(configuration, seq)));
+    }
+
+    WaitingFollowers<PaxosMessage> followers() {
+        return followers;
     }
 
     Peers peers() {

@@ -13,8 +13,9 @@ import java.util.ArrayDeque;
  *
  * <p>Invariant: positions are handed to the state machine in order, without a gap.
  *
- * <p>Invariant: a slot is marked as chosen in only two cases: this node accepted its value in the same ballot in which
- * the leader reports the slot as chosen, or another node has sent the value as a chosen one.
+ * <p>Invariant: a slot is marked as chosen in only three cases: this node accepted its value in the same ballot in
+ * which the leader reports the slot as chosen; this node and that leader are an accept quorum, and both have durably
+ * accepted the value in that ballot; or another node has sent the value as a chosen one.
  */
 final class Learner {
 
@@ -48,6 +49,11 @@ final class Learner {
 
     private long commitBase;
     private long commitUpTo;
+
+    /** The newest early commit: the proposals of this ballot up to this slot are chosen once they are durable here. */
+    private long earlyBallot;
+
+    private long earlyUpTo;
 
     Learner(Acceptor acceptor, Configurations configurations, PaxosConfig config) {
         this.acceptor = acceptor;
@@ -132,6 +138,29 @@ final class Learner {
         }
     }
 
+    /**
+     * Records an {@link io.quorate.runtime.core.EarlyCommit} from the leader of the promised ballot.
+     *
+     * @param upTo 0 if there is none
+     */
+    void committedEarly(long ballot, long upTo) {
+        if (upTo > 0) {
+            earlyUpTo = ballot == earlyBallot ? Math.max(earlyUpTo, upTo) : upTo;
+            earlyBallot = ballot;
+        }
+    }
+
+    /** Stops at a hole, since the slots behind it could not be handed on anyway. */
+    private void markEarlyCommits() {
+        for (long number = Math.max(decided, chosen) + 1; number <= earlyUpTo; number++) {
+            Slot slot = acceptor.slots().get(number);
+            if (slot == null || !(slot.chosen || (slot.ballot == earlyBallot && acceptor.isDurable(slot.lsn)))) {
+                return;
+            }
+            slot.chosen = true;
+        }
+    }
+
     /** Marks a newly accepted value as chosen, if the leader's commit announcement arrived before the value did. */
     void accepted(long number, long ballot) {
         Slot slot = acceptor.slots().get(number);
@@ -156,6 +185,7 @@ final class Learner {
      * The acceptor's limit bounds the slots before it.
      */
     void advance(Effects<PaxosMessage> effects) {
+        markEarlyCommits();
         handOnChosen(effects);
         long scanned = Math.max(decided, chosen);
         chosen = firstMissing() - 1;

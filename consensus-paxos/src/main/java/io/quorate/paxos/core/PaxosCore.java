@@ -73,21 +73,12 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.transfer = new LeadershipTransfer(node, tick);
         PriorityTakeover takeover = new PriorityTakeover(node, leader, transfer, tick);
         this.memberChange = new MemberChange(config, rule, tick);
-        this.reads = new Reads(node, leader, leasePromise, tick, bootId);
+        HeartbeatPace pace = new HeartbeatPace(tick, config.heartbeatTicks(), config.electionTicks());
+        this.reads = new Reads(node, leader, leasePromise, pace, tick, bootId);
         PreparePhase preparing = new PreparePhase(node);
         this.roles = new Roles(
-                node,
-                leader,
-                support,
-                leasePromise,
-                new HeartbeatPace(tick, config.heartbeatTicks(), config.electionTicks()),
-                timer,
-                preparing,
-                transfer,
-                takeover,
-                memberChange,
-                reads);
-        Voting voting = new Voting(node, support, leasePromise, timer, roles);
+                node, leader, support, leasePromise, pace, timer, preparing, transfer, takeover, memberChange, reads);
+        Voting voting = new Voting(node, support, leasePromise, timer, roles, bootId);
         this.receiver = new Receiver(timer, voting, roles, takeover, catchUp, reads);
         this.report = new StatusReport(node, leader, timer, preparing, catchUp);
     }
@@ -278,6 +269,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onProposed(long id, Bytes command, Effects<PaxosMessage> effects) {
         roles.onProposed(id, command, effects);
+    }
+
+    @Override
+    public void onForwardedBy(NodeId peer) {
+        leader.own().ifPresent(leading -> leading.followers().onForwardedBy(peer, now() + node.contactTicks()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.paxos.core;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.EarlyCommit;
 import java.util.List;
 
 /** The messages between nodes. Each may arrive late, twice, out of order, or never. */
@@ -124,10 +125,16 @@ public sealed interface PaxosMessage {
      * leader's proposals above {@code base} and up to {@code committed} are chosen.
      *
      * @param seq the message's sequence number, which the reply repeats
+     * @param early the proposals beyond {@code committed} that are chosen once the receiver has durably accepted them
      */
-    record Accept(long ballot, long seq, long base, long committed, List<Item> items) implements PaxosMessage {
+    record Accept(long ballot, long seq, long base, long committed, List<Item> items, EarlyCommit early)
+            implements PaxosMessage {
         public Accept {
             items = List.copyOf(items);
+        }
+
+        public Accept(long ballot, long seq, long base, long committed, List<Item> items) {
+            this(ballot, seq, base, committed, items, EarlyCommit.NONE);
         }
 
         @Override
@@ -144,8 +151,7 @@ public sealed interface PaxosMessage {
                     + ", chosen "
                     + (base + 1)
                     + " to "
-                    + committed
-                    + ", "
+                    + committed + (early.position() == 0 ? "" : ", early to " + early.position()) + ", "
                     + Item.slots(items)
                     + "]";
         }
@@ -159,15 +165,17 @@ public sealed interface PaxosMessage {
      * @param decided the sender's decided position
      * @param promiseMillis how long from now the sender will not support another candidate; 0 without a lease promise
      * @param mayLead whether the sender would accept leadership now
+     * @param boot the number that an {@link EarlyCommit} for the sender must name; 0 if it takes none
      */
-    record Accepted(long ballot, long seq, List<Range> ranges, long decided, long promiseMillis, boolean mayLead)
+    record Accepted(
+            long ballot, long seq, List<Range> ranges, long decided, long promiseMillis, boolean mayLead, long boot)
             implements PaxosMessage {
         public Accepted {
             ranges = List.copyOf(ranges);
         }
 
         public Accepted(long ballot, long seq, List<Range> ranges, long decided) {
-            this(ballot, seq, ranges, decided, 0, true);
+            this(ballot, seq, ranges, decided, 0, true, 0);
         }
 
         @Override
@@ -244,17 +252,36 @@ public sealed interface PaxosMessage {
     /**
      * A follower's request for the read index: the position that it must apply before it serves a read.
      *
+     * <p>A follower that is no accept quorum with its leader may ask the other voters too. Their refusals show their
+     * promises.
+     *
      * @param bootId a random number for the sender's current boot, which makes {@code id} unique across restarts
+     * @param promised the ballot that the sender has promised; {@link Ballot#NONE} if it does not say
+     * @param takesProvisional whether the sender can confirm a read index itself
      */
-    record ReadIndex(long bootId, long id) implements PaxosMessage {
+    record ReadIndex(long bootId, long id, long promised, boolean takesProvisional) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
             handler.onReadIndex(from, this, effects);
         }
     }
 
-    /** @param position the read index; -1 if the sender cannot provide one */
-    record ReadIndexReply(long bootId, long id, long position) implements PaxosMessage {
+    /**
+     * The reply to {@link ReadIndex}.
+     *
+     * @param position the read index, which is confirmed and decided; -1 if the sender cannot provide one
+     * @param promised without a position, the ballot that the sender has promised; {@link Ballot#NONE} if it does not
+     *     say
+     * @param provisional without a position, a read index for the receiver to confirm; 0 for a refusal
+     * @param configuration with a provisional index, the version of the leader's configuration
+     */
+    record ReadIndexReply(long bootId, long id, long position, long promised, long provisional, long configuration)
+            implements PaxosMessage {
+
+        public ReadIndexReply(long bootId, long id, long position) {
+            this(bootId, id, position, Ballot.NONE, 0, 0);
+        }
+
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
             handler.onReadIndexReply(from, this, effects);

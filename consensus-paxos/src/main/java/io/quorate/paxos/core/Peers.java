@@ -135,6 +135,15 @@ final class Peers {
         return mask;
     }
 
+    /** The bit mask of this node and of the voters among these peers. */
+    long with(Configuration configuration, Predicate<NodeId> which) {
+        long mask = configuration.quorums().bit(self);
+        for (NodeId peer : peers.keySet()) {
+            mask |= which.test(peer) ? configuration.quorums().bit(peer) : 0;
+        }
+        return mask;
+    }
+
     /** The bit mask of this node and of the voters that replied within the last {@code ticks}. */
     long inContact(Configuration configuration, long now, long ticks) {
         return mask(configuration, true, peer -> now - peer.lastContact <= ticks);

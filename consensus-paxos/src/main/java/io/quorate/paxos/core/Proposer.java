@@ -276,9 +276,10 @@ final class Proposer {
         if (transfer.isRunning()) {
             leadership.announcePromptly();
         }
-        leadership.startReads(learner.decided());
+        leadership.startReads();
         leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());
+        leadership.followers().sendEarlyCommits(node.clock().now(), effects);
         learner.observeDecided(leadership.committed());
         // A learner may stay behind for as long as its state machine or its disk is stalled.
         if (transfer.isRunning()
@@ -289,7 +290,7 @@ final class Proposer {
             leadership.endLeases(effects);
             transfer.proposalsAreChosen(leadership, effects);
         }
-        leadership.releaseReads((reader, position) -> reads.finish(reader, position, effects));
+        leadership.releaseReads(learner.decided(), (reader, position) -> reads.finish(reader, position, effects));
         if (isRemoved()) {
             transferToSuccessor(effects);
         }

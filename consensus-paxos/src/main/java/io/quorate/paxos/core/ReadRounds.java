@@ -67,9 +67,15 @@ final class ReadRounds {
         return !rounds.isEmpty() && rounds.getLast().seq() > seq;
     }
 
-    /** @param onConfirmed receives the sequence number of each released round */
-    void release(LongPredicate isConfirmed, LongConsumer onConfirmed, Release release) {
-        while (!rounds.isEmpty() && isConfirmed.test(rounds.getFirst().seq())) {
+    /**
+     * Releases the confirmed rounds whose read index is at most {@code chosen}.
+     *
+     * @param onConfirmed receives the sequence number of each released round
+     */
+    void release(long chosen, LongPredicate isConfirmed, LongConsumer onConfirmed, Release release) {
+        while (!rounds.isEmpty()
+                && rounds.getFirst().position() <= chosen
+                && isConfirmed.test(rounds.getFirst().seq())) {
             Round round = rounds.removeFirst();
             onConfirmed.accept(round.seq());
             round.readers().forEach(reader -> release.release(reader, round.position()));

@@ -9,8 +9,10 @@ import io.quorate.paxos.core.PaxosMessage.QuorumReadReply;
 import io.quorate.paxos.core.PaxosMessage.ReadIndex;
 import io.quorate.paxos.core.PaxosMessage.ReadIndexReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.ForwardedReads;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.LeasePromise;
+import io.quorate.runtime.core.WaitingFollowers.Answer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +27,18 @@ final class Reads {
     private final LeasePromise leasePromise;
     private final Duration tick;
     private final long bootId;
-    private final PeerReads peerReads = new PeerReads();
+    private final HeartbeatPace pace;
+    private final ForwardedReads forwarded;
+    private final QuorumReads quorumReads = new QuorumReads();
 
     /** @param bootId a random number that distinguishes this boot of the node from others */
-    Reads(NodeState node, KnownLeader leader, LeasePromise leasePromise, Duration tick, long bootId) {
+    Reads(
+            NodeState node,
+            KnownLeader leader,
+            LeasePromise leasePromise,
+            HeartbeatPace pace,
+            Duration tick,
+            long bootId) {
         this.node = node;
         this.config = node.config();
         this.clock = node.clock();
@@ -36,6 +46,8 @@ final class Reads {
         this.leasePromise = leasePromise;
         this.tick = tick;
         this.bootId = bootId;
+        this.pace = pace;
+        this.forwarded = new ForwardedReads(node.self());
     }
 
     void onRequested(long id, ReadMode mode, Effects<PaxosMessage> effects) {
@@ -69,10 +81,24 @@ final class Reads {
         if (leading != null) {
             leading.addRead(new ReadRounds.Reader(id, Optional.empty(), bootId));
         } else if (leader.id().isPresent() && leader.isActive()) {
-            peerReads.askedLeader(id, clock.now() + 2L * node.contactTicks());
-            effects.send(leader.id().get(), new ReadIndex(bootId, id));
+            forward(id, leader.id().get(), effects);
         } else {
             effects.refuse(id, leader.notLeader());
+        }
+    }
+
+    private void forward(long id, NodeId asked, Effects<PaxosMessage> effects) {
+        long promised = node.acceptor().promised();
+        forwarded.add(id, asked, promised, clock.now() + 2L * node.contactTicks());
+        ReadIndex request = new ReadIndex(bootId, id, promised, clock.isFarFromVoters());
+        effects.send(asked, request);
+        Quorums quorums = node.configurations().current().quorums();
+        if (clock.isFarFromVoters() && !quorums.canAccept(quorums.bit(asked) | quorums.bit(node.self()))) {
+            for (NodeId voter : quorums.voters()) {
+                if (!voter.equals(asked) && !voter.equals(node.self())) {
+                    effects.send(voter, request);
+                }
+            }
         }
     }
 
@@ -90,34 +116,56 @@ final class Reads {
 
     void onReadIndex(NodeId from, ReadIndex request, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
-        ReadRounds.Reader reader = new ReadRounds.Reader(request.id(), Optional.of(from), request.bootId());
+        long promised = node.acceptor().promised();
         if (leading == null) {
-            finish(reader, -1, effects);
-        } else {
-            leading.addRead(reader);
+            effects.send(from, new ReadIndexReply(request.bootId(), request.id(), -1, promised, 0, 0));
+            return;
+        }
+        Answer answer = request.promised() == promised
+                ? leading.followers().onRead(from, request.takesProvisional(), clock.now(), effects)
+                : Answer.NONE;
+        ReadRounds.Reader reader = new ReadRounds.Reader(request.id(), Optional.of(from), request.bootId());
+        long index = leading.followers().readIndex();
+        switch (answer) {
+            case CONFIRMED -> {
+                finish(reader, index, effects);
+                pace.busy(clock.now());
+            }
+            case PROVISIONAL -> {
+                long version = leading.configuration().version();
+                effects.send(from, new ReadIndexReply(request.bootId(), request.id(), -1, promised, index, version));
+                leading.addRead(reader);
+            }
+            case NONE -> leading.addRead(reader);
         }
     }
 
     void onReadIndexReply(NodeId from, ReadIndexReply reply, Effects<PaxosMessage> effects) {
-        if (reply.bootId() != bootId || !peerReads.endLeaderRead(reply.id())) {
+        if (reply.bootId() != bootId) {
             return;
         }
-        node.learner().observeDecided(reply.position());
-        ReadRounds.Reader reader = new ReadRounds.Reader(reply.id(), Optional.empty(), bootId);
-        finish(reader, reply.position(), effects);
+        if (reply.position() >= 0) {
+            if (forwarded.end(reply.id())) {
+                node.learner().observeDecided(reply.position());
+                effects.releaseRead(reply.id(), reply.position());
+            }
+        } else if (forwarded.onUnconfirmed(
+                reply.id(), from, reply.promised(), reply.provisional(), reply.configuration())) {
+            effects.refuse(reply.id(), leader.notLeader());
+        }
     }
 
     private void readFromQuorum(long id, Effects<PaxosMessage> effects) {
         Configuration current = node.configurations().current();
         Quorums quorums = current.quorums();
-        peerReads.askedQuorum(id, clock.now() + node.contactTicks() + clock.roundTripTicks(), current);
+        quorumReads.askedQuorum(id, clock.now() + node.contactTicks() + clock.roundTripTicks(), current);
         for (NodeId voter : quorums.voters()) {
             if (!voter.equals(node.self())) {
                 effects.send(voter, new QuorumRead(bootId, id));
             }
         }
         if (node.isVoter()) {
-            peerReads.add(node.self(), new QuorumReadReply(bootId, id, newestAccepted()));
+            quorumReads.add(node.self(), new QuorumReadReply(bootId, id, newestAccepted()));
         }
     }
 
@@ -132,7 +180,7 @@ final class Reads {
 
     void onQuorumReadReply(NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects) {
         if (reply.bootId() == bootId) {
-            peerReads.add(from, reply);
+            quorumReads.add(from, reply);
         }
     }
 
@@ -155,24 +203,33 @@ final class Reads {
     }
 
     void tick(Effects<PaxosMessage> effects) {
-        peerReads.expireLeaderReads(clock.now()).forEach(id -> effects.refuse(id, leader.notLeader()));
-        peerReads.expireQuorumReads(clock.now()).forEach(id -> readFromLeader(id, effects));
+        forwarded.expire(clock.now()).forEach(id -> effects.refuse(id, leader.notLeader()));
+        quorumReads.expireQuorumReads(clock.now()).forEach(id -> readFromLeader(id, effects));
     }
 
     boolean isEmpty() {
-        return peerReads.isEmpty();
+        return forwarded.isEmpty() && quorumReads.isEmpty();
     }
 
     /** Refuses the reads that wait for the previous leader. */
     void leaderIsGone(Effects<PaxosMessage> effects) {
-        peerReads.drainLeaderReads().forEach(id -> effects.refuse(id, leader.notLeader()));
+        forwarded.drain().forEach(id -> effects.refuse(id, leader.notLeader()));
     }
 
     /**
-     * Releases each read that asked a quorum for its read index, once this node has decided all slots up to that index.
+     * Releases each read whose index this node has confirmed with a quorum itself, once this node has decided all slots
+     * up to that index.
      */
     void release(Effects<PaxosMessage> effects) {
-        List<Long> again = peerReads.release(
+        if (forwarded.hasProvisional()) {
+            Configuration current = node.configurations().current();
+            forwarded.release(
+                    node.learner().decided(),
+                    current.version(),
+                    witnesses -> current.quorums().canAccept(current.mask(witnesses)),
+                    effects);
+        }
+        List<Long> again = quorumReads.release(
                 node.learner().decided(), node.configurations().current(), effects::releaseRead);
         again.forEach(id -> readFromQuorum(id, effects));
     }

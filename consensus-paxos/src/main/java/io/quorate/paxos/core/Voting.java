@@ -27,10 +27,13 @@ final class Voting {
     private final LeasePromise leasePromise;
     private final ElectionTimer timer;
     private final Roles roles;
+    private final long bootId;
     private long lastBallot;
     private long lastSeq;
 
-    Voting(NodeState node, Support support, LeasePromise leasePromise, ElectionTimer timer, Roles roles) {
+    /** @param bootId a random number that distinguishes this boot of the node from others */
+    Voting(NodeState node, Support support, LeasePromise leasePromise, ElectionTimer timer, Roles roles, long bootId) {
+        this.bootId = bootId;
         this.node = node;
         this.acceptor = node.acceptor();
         this.learner = node.learner();
@@ -109,6 +112,7 @@ final class Voting {
         for (long slot : accepted) {
             learner.accepted(slot, ballot);
         }
+        learner.committedEarly(ballot, accept.early().positionFor(bootId));
         learner.advance(effects);
         if (newPromise || !accepted.isEmpty()) {
             effects.sendWhenDurable(from, reply(accept, accepted, leasePromise.millis()));
@@ -135,7 +139,13 @@ final class Voting {
                 accept.ballot(),
                 acceptor.promised());
         return new Accepted(
-                accept.ballot(), accept.seq(), ranges(accepted), learner.decided(), promiseMillis, node.mayLead());
+                accept.ballot(),
+                accept.seq(),
+                ranges(accepted),
+                learner.decided(),
+                promiseMillis,
+                node.mayLead(),
+                node.clock().isFarFromVoters() ? bootId : 0);
     }
 
     private static List<Range> ranges(List<Long> slots) {

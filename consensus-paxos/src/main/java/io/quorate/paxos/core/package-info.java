@@ -16,7 +16,8 @@
  *       {@code Support} decides who may get a promise.
  *   <li>Learning: {@code Learner}, and {@code CatchUp}, by which a lagging node fetches chosen values.
  *   <li>The log: {@code SlotTable} in memory, and {@code Records} on disk.
- *   <li>Reads: {@code Reads}, {@code ReadRounds}, {@code PeerReads}.
+ *   <li>Reads: {@code Reads}, {@code ReadRounds}, {@code QuorumReads}. {@code LeaderView} serves the common rules by
+ *       which a follower's read or write takes one round trip.
  *   <li>Members: {@code MemberChange} changes them and promotes learners; {@code Configurations}. {@link Quorums}
  *       implements the kinds of {@link io.quorate.support.QuorumRule}.
  *   <li>Leadership transfer: {@code LeadershipTransfer}, and by priority {@code PriorityTakeover}.

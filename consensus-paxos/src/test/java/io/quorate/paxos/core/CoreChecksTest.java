@@ -11,6 +11,7 @@ import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import io.quorate.paxos.core.PaxosMessage.Report;
 import io.quorate.runtime.InvariantViolation;
+import io.quorate.runtime.core.ForwardedReads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -202,9 +203,9 @@ class CoreChecksTest {
 
     @Test
     void noRequestIsForgotten() {
-        PeerReads reads = new PeerReads();
-        reads.askedLeader(1, 10);
-        breaks("every request is answered", () -> reads.askedLeader(1, 20));
+        ForwardedReads forwarded = new ForwardedReads(Bench.N1);
+        forwarded.add(1, Bench.N2, 1, 10);
+        breaks("every request is answered", () -> forwarded.add(1, Bench.N2, 1, 20));
         ReadRounds rounds = new ReadRounds();
         rounds.add(new ReadRounds.Reader(1, Optional.empty(), 0));
         rounds.begin(7, 2);

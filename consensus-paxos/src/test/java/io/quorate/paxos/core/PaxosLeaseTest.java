@@ -67,7 +67,7 @@ class PaxosLeaseTest {
 
     private static Accepted answer(Bench bench, long promiseMillis) {
         List<Range> barrier = List.of(new Range(1, 1));
-        return new Accepted(ballot(bench), newestSeq(bench), barrier, 0, promiseMillis, true);
+        return new Accepted(ballot(bench), newestSeq(bench), barrier, 0, promiseMillis, true, 0);
     }
 
     private static long newestSeq(Bench bench) {
@@ -184,7 +184,7 @@ class PaxosLeaseTest {
         long ballot = bench.lead();
         bench.sync();
         long seq = newestSeq(bench);
-        bench.receive(N2, new Accepted(ballot, seq, List.of(), 0, PROMISE_MILLIS, true));
+        bench.receive(N2, new Accepted(ballot, seq, List.of(), 0, PROMISE_MILLIS, true, 0));
         assertNoLease(bench, 5);
     }
 
@@ -225,7 +225,7 @@ class PaxosLeaseTest {
         bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
         List<LeadNow> told = new ArrayList<>();
         for (int i = 0; i < 3 * ELECTION && told.isEmpty(); i++) {
-            Accepted knowing = new Accepted(ballot(bench), newestSeq(bench), List.of(), 1, PROMISE_MILLIS, true);
+            Accepted knowing = new Accepted(ballot(bench), newestSeq(bench), List.of(), 1, PROMISE_MILLIS, true, 0);
             bench.receive(N2, knowing).read(i, ReadMode.LEASE);
             bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
             told.addAll(bench.tick(1).take(LeadNow.class));
@@ -254,16 +254,16 @@ class PaxosLeaseTest {
         long ballot = ballot(bench);
         long seq = newestSeq(bench);
         Range both = new Range(1, 2);
-        bench.receive(N2, new Accepted(ballot, seq, List.of(both), 1, PROMISE_MILLIS, true));
+        bench.receive(N2, new Accepted(ballot, seq, List.of(both), 1, PROMISE_MILLIS, true, 0));
         assertThat(bench.core.leadership().orElseThrow().chosenNext()).isPresent();
         assertNoLease(bench, 7);
         Configuration next = bench.core.leadership().orElseThrow().chosenNext().orElseThrow();
         bench.receive(N2, new Promise(ballot, 3, 0, 2, 2, next.payload(), List.of()));
         bench.sync();
         assertThat(bench.core.leadership().orElseThrow().isFenced()).isFalse();
-        bench.receive(N2, new Accepted(ballot, seq, List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true));
+        bench.receive(N2, new Accepted(ballot, seq, List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true, 0));
         assertNoLease(bench, 8);
-        bench.receive(N2, new Accepted(ballot, newestSeq(bench), List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true));
+        bench.receive(N2, new Accepted(ballot, newestSeq(bench), List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true, 0));
         bench.read(10, ReadMode.LEASE);
         assertThat(bench.leased).containsOnlyKeys(10L);
     }

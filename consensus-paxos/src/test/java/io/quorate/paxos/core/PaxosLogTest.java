@@ -226,7 +226,7 @@ class PaxosLogTest {
                 .sync();
         long ballot = bench.lead();
 
-        bench.sync().receive(N2, new Accepted(ballot, 2, List.of(new Range(1, 2)), 0, 0, true));
+        bench.sync().receive(N2, new Accepted(ballot, 2, List.of(new Range(1, 2)), 0, 0, true, 0));
 
         assertThat(bench.core.leadership().orElseThrow().isComplete()).isTrue();
     }

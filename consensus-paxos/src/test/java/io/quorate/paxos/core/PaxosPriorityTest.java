@@ -315,7 +315,7 @@ class PaxosPriorityTest {
     void aTransferToANodeThatNeverLeadsIsRefusedAtOnceWithTheReason() {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
-        bench.receive(N3, new Accepted(ballot, 99, List.of(), 1, 0, false));
+        bench.receive(N3, new Accepted(ballot, 99, List.of(), 1, 0, false, 0));
         bench.transfer(9, N3).propose(1, "a");
         assertThat(bench.refused.get(9L).message()).contains("node 3 has priority 0");
         assertThat(told(bench)).isEmpty();
@@ -328,7 +328,7 @@ class PaxosPriorityTest {
         long ballot = lead(bench);
         bench.transfer(9, N3);
         assertThat(told(bench)).containsExactly(N3);
-        bench.receive(N3, new Accepted(ballot, 99, List.of(), 1, 0, false)).propose(1, "a");
+        bench.receive(N3, new Accepted(ballot, 99, List.of(), 1, 0, false, 0)).propose(1, "a");
         assertThat(bench.refused.get(9L).message()).contains("node 3 has priority 0");
         assertThat(bench.assigned).containsKey(1L);
     }

@@ -118,7 +118,7 @@ class PaxosReadRoundsTest {
 
     @Test
     void aFollowerThatReadsGetsTheRound() {
-        bench.receive(N2, new PaxosMessage.ReadIndex(1, 7));
+        bench.receive(N2, new PaxosMessage.ReadIndex(1, 7, bench.core.acceptor().promised(), false));
         assertThat(asked()).contains(N2);
     }
 }

@@ -14,10 +14,10 @@ class PeersTest {
         NodeId peer = NodeId.of(2);
         Peers peers = new Peers(NodeId.of(1), 1);
         peers.add(List.of(Member.voter(peer, "two")), 0);
-        peers.onAccepted(peer, new PaxosMessage.Accepted(1, 1, List.of(), 112, 0, true), false, 1);
+        peers.onAccepted(peer, new PaxosMessage.Accepted(1, 1, List.of(), 112, 0, true, 0), false, 1);
         assertThat(peers.isKnown(112, 1, 10)).isTrue();
 
-        peers.onAccepted(peer, new PaxosMessage.Accepted(1, 2, List.of(), 111, 0, true), false, 2);
+        peers.onAccepted(peer, new PaxosMessage.Accepted(1, 2, List.of(), 111, 0, true, 0), false, 2);
 
         assertThat(peers.isKnown(112, 2, 10)).isFalse();
     }

@@ -49,7 +49,7 @@ class ReplayBacklogTest {
         for (int tick = 0; tick < 200; tick++) {
             for (Bench.Sent sent : bench.tick(1).sync().take()) {
                 if (sent.to().equals(N2) && sent.message() instanceof Accept accept) {
-                    bench.receive(N2, new Accepted(ballot, accept.seq(), List.of(), 300, 0, true));
+                    bench.receive(N2, new Accepted(ballot, accept.seq(), List.of(), 300, 0, true, 0));
                 }
             }
         }

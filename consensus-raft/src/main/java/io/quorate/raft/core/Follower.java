@@ -11,11 +11,9 @@ import io.quorate.api.ReadMode;
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.ForwardedReads;
 import io.quorate.runtime.core.IdleTicks;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The follower role: it accepts entries from a leader, and starts an election if no message from a leader arrives
@@ -25,7 +23,7 @@ final class Follower implements Role {
 
     private final RaftNode node;
     private final RaftLog log;
-    private final Map<Long, Long> forwardedReads = new TreeMap<>();
+    private final ForwardedReads forwardedReads;
     private Optional<NodeId> leader;
     private long silentTicks;
 
@@ -43,10 +41,14 @@ final class Follower implements Role {
 
     private boolean hasYielded;
 
+    /** The entries up to here match the leader's, and are committed once they are durable on this node. */
+    private long earlyCommit;
+
     Follower(RaftNode node, Optional<NodeId> leader) {
         this.node = node;
         this.log = node.log();
         this.leader = leader;
+        this.forwardedReads = new ForwardedReads(node.self());
         this.timeoutTicks = node.drawElectionTimeout();
     }
 
@@ -176,6 +178,8 @@ final class Follower implements Role {
         long verified = append.verifiedIndex();
         // §5.3: never commit beyond the entries that this message has shown to match.
         node.commitTo(Math.min(append.leaderCommit(), verified), effects);
+        earlyCommit = Math.max(earlyCommit, Math.min(append.early().positionFor(node.bootId()), verified));
+        commitEarly(effects);
         long match = Math.max(verified, node.commitIndex());
         check(match <= log.lastIndex(), "confirms entry %d of %d", match, log.lastIndex());
         if (append.entries().isEmpty() && mayReplyAtOnce()) {
@@ -183,6 +187,15 @@ final class Follower implements Role {
         } else {
             confirmation(append, match).sendTo(from, effects);
         }
+    }
+
+    @Override
+    public void onDurable(Effects<RaftMessage> effects) {
+        commitEarly(effects);
+    }
+
+    private void commitEarly(Effects<RaftMessage> effects) {
+        node.commitTo(Math.min(earlyCommit, log.durableIndex()), effects);
     }
 
     /**
@@ -205,7 +218,8 @@ final class Follower implements Role {
                 append.session(),
                 append.sequence(),
                 node.leasePromise().millis(),
-                node.eligibility().claim(append.leaderCommit()));
+                node.eligibility().claim(append.leaderCommit()),
+                node.isFarFromVoters() ? node.bootId() : 0);
     }
 
     /**
@@ -262,7 +276,8 @@ final class Follower implements Role {
                         append.session(),
                         append.sequence(),
                         node.leasePromise().millis(),
-                        node.eligibility().claim(append.leaderCommit()))
+                        node.eligibility().claim(append.leaderCommit()),
+                        0)
                 .sendTo(from, effects);
     }
 
@@ -289,45 +304,67 @@ final class Follower implements Role {
             effects.refuse(id, node.notLeader());
             return;
         }
-        forwardedReads.put(id, node.now() + node.timeoutTicks());
-        RaftMessage request = new RaftMessage.ReadIndex(node.term(), node.bootCount(), id);
+        NodeId asked = leader.get();
+        forwardedReads.add(id, asked, node.term(), node.now() + node.timeoutTicks());
+        RaftMessage request = new RaftMessage.ReadIndex(node.term(), node.bootCount(), id, node.isFarFromVoters());
+        ask(asked, request, effects);
+        Configuration configuration = node.configuration();
+        if (node.isFarFromVoters()
+                && !configuration.quorum().isReachedBy(voter -> voter.equals(asked) || voter.equals(node.self()))) {
+            for (NodeId voter : configuration.membership().voters()) {
+                if (!voter.equals(asked) && !voter.equals(node.self())) {
+                    ask(voter, request, effects);
+                }
+            }
+        }
+    }
+
+    private void ask(NodeId to, RaftMessage request, Effects<RaftMessage> effects) {
         if (node.terms().isDurable()) {
             // A ReadIndex request acknowledges no entries, so it need not wait for their sync.
-            effects.send(leader.get(), request);
+            effects.send(to, request);
         } else {
-            request.sendTo(leader.get(), effects);
+            request.sendTo(to, effects);
         }
     }
 
     @Override
     public void onReadIndexReply(NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
-        if (reply.bootCount() != node.bootCount() || forwardedReads.remove(reply.id()) == null) {
+        if (reply.bootCount() != node.bootCount()) {
             return;
         }
         if (reply.confirmed()) {
-            effects.releaseRead(reply.id(), reply.index());
-        } else {
+            if (forwardedReads.end(reply.id())) {
+                effects.releaseRead(reply.id(), reply.index());
+            }
+        } else if (forwardedReads.onUnconfirmed(reply.id(), from, reply.term(), reply.index(), reply.configuration())) {
             effects.refuse(reply.id(), node.notLeader());
         }
     }
 
+    @Override
+    public void batchEnded(Effects<RaftMessage> effects) {
+        if (forwardedReads.hasProvisional()) {
+            // Only a committed configuration is certain to be the leader's of the same index.
+            Configuration committed = node.configurations().at(node.commitIndex());
+            forwardedReads.release(
+                    node.commitIndex(),
+                    committed.index(),
+                    witnesses -> committed.quorum().isReachedBy(witnesses::contains),
+                    effects);
+        }
+    }
+
     private void expireReads(Effects<RaftMessage> effects) {
-        Iterator<Map.Entry<Long, Long>> oldestFirst = forwardedReads.entrySet().iterator();
-        while (oldestFirst.hasNext()) {
-            Map.Entry<Long, Long> read = oldestFirst.next();
-            if (read.getValue() > node.now()) {
-                return;
-            }
-            effects.refuse(read.getKey(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
-            oldestFirst.remove();
+        for (long id : forwardedReads.expire(node.now())) {
+            effects.refuse(id, new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
         }
     }
 
     private void refuseReads(Effects<RaftMessage> effects) {
-        for (long id : forwardedReads.keySet()) {
+        for (long id : forwardedReads.drain()) {
             effects.refuse(id, new ConsensusError.NotLeader(Optional.empty()));
         }
-        forwardedReads.clear();
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.quorate.runtime.core.CommitNotice;
 import io.quorate.runtime.core.FastestQuorum;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.IdleTicks;
+import io.quorate.runtime.core.WaitingFollowers;
+import io.quorate.runtime.core.WaitingFollowers.Answer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,7 @@ final class Leader implements Role {
     private final Replication replication;
     private final ReadQueue reads;
     private final LeasedReads leasedReads;
+    private final WaitingFollowers<RaftMessage> followers;
     private final MembershipChanger membership;
     private final LeadershipTransfer transfer;
     private final PriorityTakeover takeover;
@@ -48,11 +51,17 @@ final class Leader implements Role {
     private long uncommittedBytes;
     private int sinceHeartbeatTicks;
 
+    /** Commits up to this entry are announced at once, since a follower's read waits for them. */
+    private long awaitedIndex;
+
     Leader(RaftNode node) {
         this.node = node;
         this.log = node.log();
         this.replication = new Replication(node);
         this.reads = new ReadQueue(node);
+        this.followers = new WaitingFollowers<>(
+                new LeaderView(node, this, replication),
+                node.config().elections().leasePercent() > 0);
         this.membership = new MembershipChanger(node, this);
         this.leasedReads = new LeasedReads(node, replication);
         this.transfer = new LeadershipTransfer(node, replication, leasedReads);
@@ -208,6 +217,11 @@ final class Leader implements Role {
         propose(Entry.Kind.COMMAND, command, effects);
     }
 
+    /** See {@link io.quorate.runtime.ProtocolCore#onForwardedBy}. */
+    void onForwardedBy(NodeId peer) {
+        followers.onForwardedBy(peer, node.now() + node.contactTicks());
+    }
+
     private void propose(Entry.Kind kind, Bytes command, Effects<RaftMessage> effects) {
         long index = log.lastIndex() + 1;
         check(node.role() == this, "a former leader of term %d adds entry %d", ownTerm, index);
@@ -258,6 +272,9 @@ final class Leader implements Role {
         if (node.config().timing().heartbeatTicks() > PAUSE_TICKS) {
             notice.onCommitted(node.now());
         }
+        if (before < awaitedIndex) {
+            notice.hurry(node.now());
+        }
         membership.advance(effects);
     }
 
@@ -266,6 +283,7 @@ final class Leader implements Role {
         if (!replication.onReply(from, reply, effects)) {
             return;
         }
+        followers.onReply(from, reply.boot());
         commit(effects);
         if (node.role() == this) {
             confirmReads(effects);
@@ -294,7 +312,7 @@ final class Leader implements Role {
             pace.busy(node.now());
         }
         if (reads.hasUnasked() && hasCommittedInTerm()) {
-            reads.startRound(node.commitIndex(), replication.nextSequence());
+            reads.startRound(followers.readIndex(), replication.nextSequence());
             confirmReads(effects);
             sendReadRound(effects);
         } else if (!reads.isEmpty() && fastest.isRepeatDue(node.now())) {
@@ -306,6 +324,7 @@ final class Leader implements Role {
             replication.sendCommitNotice(effects);
             onSentToAll();
         }
+        followers.sendEarlyCommits(node.now(), effects);
         transfer.proceed(effects);
     }
 
@@ -326,9 +345,28 @@ final class Leader implements Role {
         return hasCommittedInTerm() && transfer.target().isEmpty() && leasedReads.release(id, effects);
     }
 
-    void onReadIndex(NodeId from, RaftMessage.ReadIndex request) {
-        reads.addOf(from, request.bootCount(), request.id());
-        fastest.onFollowerRead();
+    void onReadIndex(NodeId from, RaftMessage.ReadIndex request, Effects<RaftMessage> effects) {
+        Answer answer = request.term() == ownTerm
+                ? followers.onRead(from, request.takesProvisional(), node.now(), effects)
+                : Answer.NONE;
+        boolean isConfirmed = answer == Answer.CONFIRMED;
+        if (answer != Answer.NONE) {
+            long configuration = isConfirmed ? 0 : node.configuration().index();
+            new RaftMessage.ReadIndexReply(
+                            ownTerm,
+                            request.bootCount(),
+                            request.id(),
+                            isConfirmed,
+                            followers.readIndex(),
+                            configuration)
+                    .sendTo(from, effects);
+            pace.busy(node.now());
+        }
+        if (!isConfirmed) {
+            reads.addOf(from, request.bootCount(), request.id());
+            fastest.onFollowerRead();
+            awaitedIndex = followers.needsNotice(from) ? followers.readIndex() : awaitedIndex;
+        }
     }
 
     private void sendReadRound(Effects<RaftMessage> effects) {

@@ -207,6 +207,13 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
+    public void onForwardedBy(NodeId peer) {
+        if (node.role() instanceof Leader leader) {
+            leader.onForwardedBy(peer);
+        }
+    }
+
+    @Override
     public void onReadRequested(long id, ReadMode mode, Effects<RaftMessage> effects) {
         switch (mode) {
             case ReadMode.Stale stale -> readStale(id, stale.bound(), effects);

@@ -3,6 +3,7 @@ package io.quorate.raft.core;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.EarlyCommit;
 import java.util.List;
 
 /**
@@ -107,6 +108,7 @@ public sealed interface RaftMessage {
      *
      * @param session identifies the leader's replication session with this peer
      * @param sequence increases with each message of this leader
+     * @param early what the receiver may commit beyond {@code leaderCommit}, once it is durable there
      */
     record AppendEntries(
             long term,
@@ -115,8 +117,22 @@ public sealed interface RaftMessage {
             long leaderCommit,
             List<Entry> entries,
             long session,
-            long sequence)
+            long sequence,
+            EarlyCommit early)
             implements SentAtOnce {
+
+        /** Creates the message without an early commit. */
+        public AppendEntries(
+                long term,
+                long prevLogIndex,
+                long prevLogTerm,
+                long leaderCommit,
+                List<Entry> entries,
+                long session,
+                long sequence) {
+            this(term, prevLogIndex, prevLogTerm, leaderCommit, entries, session, sequence, EarlyCommit.NONE);
+        }
+
         /**
          * Checks that the entries are consecutive.
          *
@@ -167,6 +183,7 @@ public sealed interface RaftMessage {
      *     {@link io.quorate.runtime.core.LeasePromise}
      * @param priority the sender's priority, by which the leader decides whether to transfer leadership to it; or
      *     {@link #NO_CLAIM}
+     * @param boot the number that an {@link EarlyCommit} for the sender must name; 0 if it takes none
      */
     record AppendEntriesReply(
             long term,
@@ -178,7 +195,8 @@ public sealed interface RaftMessage {
             long session,
             long sequence,
             long promiseMillis,
-            int priority)
+            int priority,
+            long boot)
             implements SentWhenDurable {
 
         /**
@@ -187,7 +205,7 @@ public sealed interface RaftMessage {
          */
         public static final int NO_CLAIM = -1;
 
-        /** Creates a reply whose priority is {@link #NO_CLAIM}. */
+        /** Creates a reply whose priority is {@link #NO_CLAIM}, and that names no boot. */
         public AppendEntriesReply(
                 long term,
                 boolean success,
@@ -208,7 +226,8 @@ public sealed interface RaftMessage {
                     session,
                     sequence,
                     promiseMillis,
-                    NO_CLAIM);
+                    NO_CLAIM,
+                    0);
         }
 
         @Override
@@ -269,9 +288,12 @@ public sealed interface RaftMessage {
      * A follower's request for the read index: the index that it must apply before it serves a read. If the follower's
      * term and boot count are durable already, it sends the request without waiting for its log to sync.
      *
+     * <p>A follower that is no quorum with its leader may ask the other voters too. Their refusals show their terms.
+     *
      * @param bootCount the sender's boot count, which makes {@code id} unique across restarts
+     * @param takesProvisional whether the sender can confirm a read index itself
      */
-    record ReadIndex(long term, long bootCount, long id) implements SentWhenDurable {
+    record ReadIndex(long term, long bootCount, long id, boolean takesProvisional) implements SentWhenDurable {
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);
@@ -286,9 +308,18 @@ public sealed interface RaftMessage {
     /**
      * The reply to {@link ReadIndex}.
      *
-     * @param confirmed whether a majority confirmed the sender as leader; if not, {@code index} has no meaning
+     * @param confirmed whether a majority confirmed the sender as leader, and {@code index} is committed
+     * @param index the read index; if it is not confirmed, a provisional one, or 0 for a refusal
+     * @param configuration with a provisional index, the index of the leader's configuration
      */
-    record ReadIndexReply(long term, long bootCount, long id, boolean confirmed, long index) implements SentAtOnce {
+    record ReadIndexReply(long term, long bootCount, long id, boolean confirmed, long index, long configuration)
+            implements SentAtOnce {
+
+        /** Creates a reply that is not provisional. */
+        public ReadIndexReply(long term, long bootCount, long id, boolean confirmed, long index) {
+            this(term, bootCount, id, confirmed, index, 0);
+        }
+
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);

@@ -36,6 +36,7 @@ final class RaftNode {
     private final NodeId self;
     private final RaftConfig config;
     private final Duration tick;
+    private final long bootId;
     private final List<Member> initialMembers;
     private final Journal journal = new Journal();
     private final Terms terms = new Terms(journal);
@@ -60,6 +61,7 @@ final class RaftNode {
         this.self = context.self();
         this.config = config;
         this.tick = context.tick();
+        this.bootId = context.seed() | 1;
         this.initialMembers = initial.members();
         this.takeoverPause = new TakeoverPause(config.timing().electionTicksMin());
         this.transferOutcome = new TransferOutcome(takeoverPause);
@@ -149,6 +151,11 @@ final class RaftNode {
         return terms.bootCount();
     }
 
+    /** A random number for this boot, never 0. Unlike the boot count, no older copy of the disk repeats it. */
+    long bootId() {
+        return bootId;
+    }
+
     long commitIndex() {
         return commitIndex;
     }
@@ -184,6 +191,11 @@ final class RaftNode {
     /** The longest round trip to a voter. */
     int roundTripTicks() {
         return roundTripTicks;
+    }
+
+    /** Whether a voter is so far away that further messages are worth saving a round trip. */
+    boolean isFarFromVoters() {
+        return roundTripTicks > 0;
     }
 
     int roundTripTicks(NodeId peer) {

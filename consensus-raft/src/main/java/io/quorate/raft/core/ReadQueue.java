@@ -56,27 +56,29 @@ final class ReadQueue {
     }
 
     /**
-     * Gives the reads that have arrived since the last call {@code commitIndex} as their read index, and makes them
-     * wait until a majority acknowledges heartbeat round {@code round}.
+     * Gives the reads that have arrived since the last call {@code index} as their read index, and makes them wait
+     * until a majority acknowledges heartbeat round {@code round}.
      */
-    void startRound(long commitIndex, long round) {
-        long term = node.log().term(commitIndex);
-        check(term == node.term(), "reads of a new leader at %d of term %d", commitIndex, term);
+    void startRound(long index, long round) {
+        long term = node.log().term(index);
+        check(term == node.term(), "reads of a new leader at %d of term %d", index, term);
         long deadline = node.now() + 2L * node.timeoutTicks();
         while (!unassigned.isEmpty()) {
-            waiting.addLast(new Read(unassigned.removeFirst(), commitIndex, round, deadline));
+            waiting.addLast(new Read(unassigned.removeFirst(), index, round, deadline));
         }
     }
 
     /**
      * Releases the reads that wait for a heartbeat round up to {@code round}. A majority has acknowledged that round,
-     * and so confirmed this node's leadership.
+     * and so confirmed this node's leadership. A read whose index is not committed yet goes on waiting.
      *
      * @return whether any read was released
      */
     boolean confirmed(long round, Effects<RaftMessage> effects) {
         int before = waiting.size();
-        while (!waiting.isEmpty() && waiting.getFirst().round() <= round) {
+        while (!waiting.isEmpty()
+                && waiting.getFirst().round() <= round
+                && waiting.getFirst().index() <= node.commitIndex()) {
             Read read = waiting.removeFirst();
             finish(read.origin(), true, read.index(), effects);
         }

@@ -105,7 +105,7 @@ final class Receiver implements RaftMessage.Handler {
     @Override
     public void onReadIndex(NodeId from, RaftMessage.ReadIndex request, Effects<RaftMessage> effects) {
         if (node.role() instanceof Leader leader) {
-            leader.onReadIndex(from, request);
+            leader.onReadIndex(from, request, effects);
         } else {
             new RaftMessage.ReadIndexReply(node.term(), request.bootCount(), request.id(), false, 0)
                     .sendTo(from, effects);

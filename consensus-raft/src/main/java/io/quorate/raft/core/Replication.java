@@ -10,6 +10,7 @@ import io.quorate.raft.core.Progress.State;
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.EarlyCommit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,11 @@ final class Replication {
         return progress == null ? 0 : progress.matchIndex();
     }
 
+    /** The last entry that one of the {@link #peers} has, or was sent. */
+    long sentUpTo(NodeId peer) {
+        return Objects.requireNonNull(peers.get(peer)).nextIndex() - 1;
+    }
+
     long contactTick(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress == null ? 0 : progress.contactTick();
@@ -123,7 +129,7 @@ final class Replication {
         return progress != null && progress.matchIndex() > 0 && progress.matchIndex() >= index && isInContact(progress);
     }
 
-    private boolean isInContact(NodeId peer) {
+    boolean isInContact(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress != null && isInContact(progress);
     }
@@ -197,8 +203,14 @@ final class Replication {
     /** Sends these peers a message without entries, whose reply waits for no sync. */
     void sendEmpty(Collection<NodeId> recipients, Effects<RaftMessage> effects) {
         for (NodeId id : recipients) {
-            sendEmpty(id, Objects.requireNonNull(peers.get(id)), effects);
+            sendEmpty(id, Objects.requireNonNull(peers.get(id)), EarlyCommit.NONE, effects);
         }
+        endRound();
+    }
+
+    /** The same for one peer, with an early commit. */
+    void sendEmpty(NodeId to, EarlyCommit early, Effects<RaftMessage> effects) {
+        sendEmpty(to, Objects.requireNonNull(peers.get(to)), early, effects);
         endRound();
     }
 
@@ -206,12 +218,12 @@ final class Replication {
         previous = null;
     }
 
-    private void sendEmpty(NodeId to, Progress progress, Effects<RaftMessage> effects) {
+    private void sendEmpty(NodeId to, Progress progress, EarlyCommit early, Effects<RaftMessage> effects) {
         long prev = progress.nextIndex() - 1;
         if (needsSnapshot(to, progress)) {
-            sendAppend(to, progress, 0, 0, 0, List.of(), effects);
+            sendAppend(to, progress, 0, 0, 0, List.of(), EarlyCommit.NONE, effects);
         } else {
-            sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), List.of(), effects);
+            sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), List.of(), early, effects);
         }
     }
 
@@ -261,7 +273,7 @@ final class Replication {
         if (needsSnapshot(to, progress)) {
             offerSnapshot(to, progress, effects);
             if (always) {
-                sendEmpty(to, progress, effects);
+                sendEmpty(to, progress, EarlyCommit.NONE, effects);
             }
             return false;
         }
@@ -269,7 +281,7 @@ final class Replication {
         if (entries.isEmpty() && !always) {
             return false;
         }
-        sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), entries, effects);
+        sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), entries, EarlyCommit.NONE, effects);
         return !entries.isEmpty();
     }
 
@@ -296,12 +308,13 @@ final class Replication {
             long prevTerm,
             long leaderCommit,
             List<Entry> entries,
+            EarlyCommit early,
             Effects<RaftMessage> effects) {
         if (previous == null) {
             sequence++;
         }
         AppendEntries append = new AppendEntries(
-                node.term(), prevIndex, prevTerm, leaderCommit, entries, progress.session(), sequence);
+                node.term(), prevIndex, prevTerm, leaderCommit, entries, progress.session(), sequence, early);
         if (previous == null || !previous.equals(append)) {
             previous = append;
         }
@@ -332,7 +345,15 @@ final class Replication {
                 && log.matches(last, entries.get(entries.size() - 1).term())
                 && node.snapshots().lastOnlyInSnapshot(to) < first;
         if (wanted) {
-            sendAppend(to, progress, first - 1, log.term(first - 1), node.commitIndex(), entries, effects);
+            sendAppend(
+                    to,
+                    progress,
+                    first - 1,
+                    log.term(first - 1),
+                    node.commitIndex(),
+                    entries,
+                    EarlyCommit.NONE,
+                    effects);
             endRound();
         }
     }

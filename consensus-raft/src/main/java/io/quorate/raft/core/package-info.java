@@ -16,6 +16,7 @@
  *   <li>The log: {@code RaftLog} holds it in memory, {@code Journal} writes it as {@code Records}, and {@code Recovery}
  *       reads these at a restart. {@code SnapshotTracker} compacts it.
  *   <li>Reads: {@code Leader} serves them by a read index ({@code ReadQueue}) or by a lease ({@code LeasedReads}).
+ *       {@code LeaderView} serves the common rules by which a follower's read or write takes one round trip.
  *   <li>Members: {@code MembershipChanger} changes them and promotes learners; {@code Configurations}, {@code Quorum},
  *       {@code JointQuorum}.
  *   <li>Leadership transfer: {@code LeadershipTransfer}, and by priority {@code PriorityTakeover}.

@@ -47,7 +47,8 @@ class RaftPriorityTest {
                         sent.session(),
                         sent.sequence(),
                         0,
-                        priority));
+                        priority,
+                        0));
     }
 
     private static List<Integer> told(TestNode node) {

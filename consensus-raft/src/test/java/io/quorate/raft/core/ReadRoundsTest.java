@@ -96,7 +96,7 @@ class ReadRoundsTest {
 
     @Test
     void aFollowerThatReadsGetsTheRound() {
-        leader.receive(2, new RaftMessage.ReadIndex(leader.raft.term(), 1, 7));
+        leader.receive(2, new RaftMessage.ReadIndex(leader.raft.term(), 1, 7, false));
         assertThat(asked()).contains(2);
     }
 }

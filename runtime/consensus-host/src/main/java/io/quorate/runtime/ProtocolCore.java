@@ -2,6 +2,7 @@ package io.quorate.runtime;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 
 /**
@@ -129,6 +130,14 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
      * @hidden
      */
     default void onTicksSkipped(long count) {}
+
+    /**
+     * Internal. Says that a peer waits for a command that it has forwarded to this node, and that is proposed next or
+     * soon. Only speed may depend on it.
+     *
+     * @hidden
+     */
+    default void onForwardedBy(NodeId peer) {}
 
     /**
      * Evicts from memory the commands that were already handed to the state machine. Called when the core goes to

@@ -10,6 +10,7 @@
  *   <li>Calls: a {@link Burst} wakes a thread once for many of them. A {@link Recipient} takes an outcome, and a
  *       {@link SerialSubscription} hands a feed to its subscriber, which {@link TypedFeed} decodes.
  *   <li>Limits: {@link ApplyCost}, {@link RateWindow} and {@link ResultWindow} bound what is in flight.
+ *   <li>Forwarded commands: {@link ForwardingHints} tell an engine who waits for them.
  *   <li>Files: {@link SavedText} reads what people save, {@link Reloadable} reads files that change while a node runs,
  *       and a {@link DirectoryLock} keeps a second process out.
  *   <li>The subpackages: {@code session} has sessions and the group's time, {@code net} connections, {@code tls} keys

@@ -50,7 +50,7 @@ public final class ForwardedCalls implements AutoCloseable {
     /** Serves calls on a thread of the transport, and must not block. */
     public interface Handler {
         /** The answer, of 1 to {@link #bytesMax} bytes. */
-        CompletionStage<Bytes> answer(Bytes request);
+        CompletionStage<Bytes> answer(NodeId from, Bytes request);
     }
 
     /** What the calls need from their node. */
@@ -301,7 +301,8 @@ public final class ForwardedCalls implements AutoCloseable {
         if (body.size() >= HEADER_BYTES
                 && body.getLong(0) == host.boot()
                 && isNew(from, number, body.getLong(Long.BYTES))) {
-            handler.answer(body.slice(HEADER_BYTES, body.size())).thenAccept(answer -> answer(from, number, answer));
+            handler.answer(from.node(), body.slice(HEADER_BYTES, body.size()))
+                    .thenAccept(answer -> answer(from, number, answer));
         }
     }
 

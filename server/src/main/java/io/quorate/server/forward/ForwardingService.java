@@ -279,7 +279,10 @@ public final class ForwardingService implements KvService {
 
         @Override
         CompletableFuture<WriteReply> send(NodeId leader, long timeoutNanos) {
-            return group.peers().writeBatch(leader, request, timeoutNanos, () -> isObsoleteAt(leader));
+            return group.batches()
+                    .forward(
+                            request,
+                            () -> group.peers().writeBatch(leader, request, timeoutNanos, () -> isObsoleteAt(leader)));
         }
     }
 

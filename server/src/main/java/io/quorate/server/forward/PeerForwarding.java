@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,7 @@ public final class PeerForwarding implements NodeService {
     private final Scheduler scheduler;
     private final ForwardedCalls calls;
     private volatile @Nullable Services services;
+    private volatile Consumer<NodeId> ofBatches = sender -> {};
     private boolean isStarted;
     private boolean isStopped;
     private CompletableFuture<Void> reportPoll = CompletableFuture.completedFuture(null);
@@ -129,6 +131,11 @@ public final class PeerForwarding implements NodeService {
     /** Serves the calls of peers from now on; until then they are refused. */
     public void serve(Services local) {
         services = local;
+    }
+
+    /** Sets who is told the sender of each batch, before that is served. */
+    public void onBatch(Consumer<NodeId> listener) {
+        ofBatches = listener;
     }
 
     /** Refuses further calls of peers, and completes once the others are answered. */
@@ -196,14 +203,14 @@ public final class PeerForwarding implements NodeService {
                 });
     }
 
-    CompletionStage<Bytes> answer(Bytes request) {
+    CompletionStage<Bytes> answer(NodeId from, Bytes request) {
         unanswered.incrementAndGet();
         return CompletableFuture.completedFuture(request)
-                .thenCompose(this::dispatch)
+                .thenCompose(call -> dispatch(from, call))
                 .handle(this::encodeAnswer);
     }
 
-    private CompletionStage<? extends Message> dispatch(Bytes request) {
+    private CompletionStage<? extends Message> dispatch(NodeId from, Bytes request) {
         Services local = services;
         if (local == null) {
             throw new ConsensusError.NotLeader(Optional.empty()).asException();
@@ -211,6 +218,7 @@ public final class PeerForwarding implements NodeService {
         int begin = 1 + request.get(0);
         String name = request.slice(1, begin).toUtf8();
         if (name.equals(BATCH)) {
+            ofBatches.accept(from);
             return call(local.batches(), KvMethod.WRITE, request, begin);
         }
         KvMethod<?, ?> method = METHODS.get(name);

@@ -126,6 +126,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                 new BatchWrites.Proposing(programs::of, members::mayMergeCalls, gate),
                 scheduler);
         this.forwarding = new PeerForwarding(config, number, node.transport(), peers, scheduler);
+        forwarding.onBatch(database::onForwardedBy);
         this.lag = new ReplicaLag(engine, peers, scheduler);
         this.services = List.of(
                 forwarding,

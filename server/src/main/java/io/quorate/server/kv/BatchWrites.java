@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +96,7 @@ public final class BatchWrites {
     private final Proposing proposing;
     private final Map<String, BatchProgram> programs = new HashMap<>();
     private final BatchMerger<Write> merger;
+    private final OwnReplies ownReplies;
 
     /** Whether the last entry could be merged. Until then, holding a write would gain nothing. */
     private volatile boolean isMerging;
@@ -113,6 +115,7 @@ public final class BatchWrites {
         this.replica = replica;
         this.database = database;
         this.proposing = proposing;
+        this.ownReplies = new OwnReplies(replica);
         this.merger = new BatchMerger<>(scheduler, this::propose);
         this.bytesMax = limits.commandBytesMax() >= 4 * PART_BYTES_MAX ? PART_BYTES_MAX : 0;
         for (KvProgram program : available.all().values()) {
@@ -164,6 +167,21 @@ public final class BatchWrites {
             return replica.recentReply(call).orElseThrow(() -> KvFailure.answer(REPLY_LOST));
         }
         throw new CompletionException(FutureFailure.of(failure));
+    }
+
+    /**
+     * Forwards a batch, and returns the leader's answer. Between sites, this node may apply the batch a round trip
+     * earlier, and then returns its own reply.
+     */
+    public CompletableFuture<WriteReply> forward(
+            WriteRequest request, Supplier<CompletableFuture<WriteReply>> toLeader) {
+        if (!replica.awaitForwarded()) {
+            return toLeader.get();
+        }
+        SessionCall call = CommandConversion.session(request).orElseThrow();
+        CompletableFuture<WriteReply> own = ownReplies.await(call).thenApply(DatabaseService::reply);
+        CompletableFuture<WriteReply> first = toLeader.get().applyToEither(own, reply -> reply);
+        return first.whenComplete((reply, failure) -> ownReplies.forget(call));
     }
 
     /**

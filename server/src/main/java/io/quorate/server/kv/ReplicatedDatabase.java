@@ -28,6 +28,7 @@ import io.quorate.kv.StateDigest;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.ForwardingHints;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +103,18 @@ public final class ReplicatedDatabase implements KvDatabase {
     /** The node to which this one would redirect a write; empty if it would not. */
     public Optional<Member> redirectsTo() {
         return refusal == null ? leadership.otherLeader() : Optional.empty();
+    }
+
+    /** See {@link ForwardingHints#awaitForwarded}. */
+    boolean awaitForwarded() {
+        return engine instanceof ForwardingHints hints && hints.awaitForwarded();
+    }
+
+    /** See {@link ForwardingHints#onForwardedBy}. */
+    public void onForwardedBy(NodeId peer) {
+        if (engine instanceof ForwardingHints hints) {
+            hints.onForwardedBy(peer);
+        }
     }
 
     /** See {@link VersionedStore#recentReply}. */

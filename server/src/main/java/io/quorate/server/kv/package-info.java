@@ -8,7 +8,7 @@
  *       and {@link WriteGate} may refuse or hold it, a {@link CallBound} limits its growth, and {@code Outcomes} and
  *       {@link Failures} convert the answer.
  *   <li>Batches of the front ends of all nodes: {@code BatchMerger} decides when they are merged, and
- *       {@link BatchWrites} makes the command.
+ *       {@link BatchWrites} makes the command. At a follower, {@code OwnReplies} may answer first.
  *   <li>Reads: {@code SharedReads} batches linearizable ones, and {@code RangeStream} serves a scan;
  *       {@code ExpiryReads}, {@code HoldDeadline}.
  *   <li>Watches: {@link Watches}, {@code Watch}, and {@code WatchReplies}, which fills the fields of events.

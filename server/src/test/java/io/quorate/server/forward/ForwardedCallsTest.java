@@ -62,7 +62,7 @@ class ForwardedCallsTest {
         ForwardLink link = new ForwardLink(
                 new PeerCalls.Route(new ClusterId("test"), self, transport, ReservedGroups.FORWARDED_CALLS),
                 new ForwardLink.Sizes(1 << 20, 1 << 10));
-        ForwardedCalls calls = new ForwardedCalls(link, new Host(boot), OPEN_BYTES_MAX, request -> {
+        ForwardedCalls calls = new ForwardedCalls(link, new Host(boot), OPEN_BYTES_MAX, (from, request) -> {
             handled.add(request.toUtf8());
             return served.thenApply(now -> request);
         });

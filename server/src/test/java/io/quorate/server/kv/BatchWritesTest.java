@@ -34,11 +34,13 @@ import io.quorate.kv.state.MergedCall;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.SessionCall;
+import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.group.StandaloneEngine;
 import io.quorate.server.thread.ManualScheduler;
 import io.quorate.server.thread.Readers;
 import io.quorate.support.Burst;
+import io.quorate.support.ForwardingHints;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ class BatchWritesTest {
     private final List<ConsensusEngine> engines = new ArrayList<>();
     private int firstMeasured;
     private boolean mayMerge = true;
+    private boolean isFar;
 
     private final Node follower = new Node(emptyStore());
     private Node leader = new Node(emptyStore());
@@ -158,10 +161,13 @@ class BatchWritesTest {
         engines.add(rest);
         return (ConsensusEngine) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {ConsensusEngine.class},
-                (proxy, method, arguments) -> method.getName().equals("propose")
-                        ? decide((Bytes) arguments[0])
-                        : method.invoke(rest, arguments));
+                new Class<?>[] {ConsensusEngine.class, ForwardingHints.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "propose" -> decide((Bytes) arguments[0]);
+                    case "awaitForwarded" -> isFar;
+
+                    default -> method.invoke(rest, arguments);
+                });
     }
 
     @AfterEach
@@ -200,6 +206,25 @@ class BatchWritesTest {
                         ? reply.getReply().toStringUtf8()
                         : describe(KvFailure.of(failure).detail()))
                 .toCompletableFuture();
+    }
+
+    @Test
+    void betweenSitesAFollowerAnswersFromItsOwnState() {
+        WriteRequest near = firstOfNewSession("a");
+        CompletableFuture<WriteReply> ofLeader = follower.writes.forward(near, CompletableFuture::new);
+        write(follower, near).join();
+        assertThat(ofLeader).isNotDone();
+
+        isFar = true;
+        WriteRequest far = firstOfNewSession("bc");
+        CompletableFuture<WriteReply> own = follower.writes.forward(far, CompletableFuture::new);
+        write(follower, firstOfNewSession("d")).join();
+        assertThat(own).isNotDone();
+
+        assertThat(write(follower, far).join()).isEqualTo("3,4");
+        assertThat(own)
+                .isCompletedWithValueMatching(
+                        reply -> reply.getReply().toStringUtf8().equals("3,4"));
     }
 
     private static String describe(ErrorDetail why) {

@@ -37,14 +37,14 @@ public final class PaxosMessageParsers {
                                 new PaxosMessage.Values(ballot, items),
                                 new PaxosMessage.Accept(ballot, 1, 2, 3, items),
                                 new PaxosMessage.Accepted(
-                                        ballot, 1, List.of(new PaxosMessage.Range(1, 2)), 3, 4, false),
+                                        ballot, 1, List.of(new PaxosMessage.Range(1, 2)), 3, 4, false, 5),
                                 new PaxosMessage.Learn(1, 2),
                                 new PaxosMessage.Learned(items, 4),
                                 new PaxosMessage.SnapshotNote(4),
                                 new PaxosMessage.LeadNow(ballot, true),
                                 new PaxosMessage.PriorityQuery(ballot, 1),
                                 new PaxosMessage.PriorityReply(ballot, 1),
-                                new PaxosMessage.ReadIndex(1, 2),
+                                new PaxosMessage.ReadIndex(1, 2, ballot, true),
                                 new PaxosMessage.ReadIndexReply(1, 2, -1),
                                 new PaxosMessage.QuorumRead(1, 2),
                                 new PaxosMessage.QuorumReadReply(1, 2, 3)))

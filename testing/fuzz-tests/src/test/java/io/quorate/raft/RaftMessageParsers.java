@@ -23,10 +23,10 @@ public final class RaftMessageParsers {
                                 new RaftMessage.RequestVoteReply(3, true),
                                 new RaftMessage.AppendEntries(3, 0, 0, 1, RaftRecordParsers.entries(), 4, 5),
                                 new RaftMessage.AppendEntries(3, 2, 1, 1, List.of(), 4, 5),
-                                new RaftMessage.AppendEntriesReply(3, true, 1, 2, 3, 4, 5, 6, 7, 8),
+                                new RaftMessage.AppendEntriesReply(3, true, 1, 2, 3, 4, 5, 6, 7, 8, 9),
                                 new RaftMessage.InstallSnapshot(3, 2, 1),
                                 new RaftMessage.TimeoutNow(3, false),
-                                new RaftMessage.ReadIndex(3, 2, 1),
+                                new RaftMessage.ReadIndex(3, 2, 1, true),
                                 new RaftMessage.ReadIndexReply(3, 2, 1, true, 4)))
                 .withExtremes(Parts.hex("01" + "7b".repeat(100_000)));
     }

@@ -77,7 +77,8 @@ public final class PaxosSimulation {
         String quorum = request.quorum();
         Kind kind = Kind.values()[(int) Math.floorMod(seed, (long) Kind.values().length)];
         int nodes = request.nodes() != null ? request.nodes() : nodes(seed / Kind.values().length);
-        SimOptions options = request.applyTo(SimOptions.DEFAULT).withNodes(nodes, nodes);
+        SimOptions usual = seed % 7 >= 5 ? SimOptions.DEFAULT.withDistance() : SimOptions.DEFAULT;
+        SimOptions options = request.applyTo(usual).withNodes(nodes, nodes);
         if (quorum == null) {
             return of(seed, options, kind);
         }

@@ -38,7 +38,14 @@ class PaxosLinksTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"HUB", "STALE_HUB", "FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"},
+            names = {
+                "HUB",
+                "STALE_HUB",
+                "FOLLOWER_FALLS_BEHIND",
+                "FOLLOWER_COMES_BACK",
+                "READ_ANYWHERE",
+                "WRITE_AT_FOLLOWER"
+            },
             mode = EnumSource.Mode.EXCLUDE)
     @Seeded
     void theDefaultsKeepARule(LinkRule rule, Seeds seeds) {

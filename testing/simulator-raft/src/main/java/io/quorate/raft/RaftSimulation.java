@@ -72,7 +72,7 @@ public final class RaftSimulation {
     static Simulation<RaftMessage> of(long seed, SimRequest request) {
         RaftConfig config = seed % 3 == 0 ? PLAIN : seed % 3 == 1 ? SHORT_LOG : USUAL;
         boolean operated = seed % 3 != 0 && seed % 4 != 0;
-        SimOptions usual = SimOptions.DEFAULT.withNodes(1, 7);
+        SimOptions usual = (seed % 7 >= 5 ? SimOptions.DEFAULT.withDistance() : SimOptions.DEFAULT).withNodes(1, 7);
         SimOptions options = request.applyTo(config.elections().leasePercent() > 0 ? usual.withLeases() : usual);
         Function<NodeId, RaftConfig> configs =
                 id -> seed % 4 == 3 ? config.withPriority(PRIORITIES[(id.value() - 1) % PRIORITIES.length]) : config;

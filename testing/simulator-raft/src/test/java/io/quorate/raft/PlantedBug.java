@@ -73,8 +73,8 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .was("quorumOf(replication::matchIndex, log.durableIndex())")
                     .is("quorumOf(replication::matchIndex, log.lastIndex())"),
             bug("acknowledgements leave before they are durable", "RaftMessage")
-                    .was("int priority) implements" + DURABLE)
-                    .is("int priority) implements" + AT_ONCE),
+                    .was("long boot) implements" + DURABLE)
+                    .is("long boot) implements" + AT_ONCE),
             bug("acknowledgements of an older term count", "Receiver")
                     .in(Mix.ECHOES)
                     .was("if (reply.term() == node.term()) { node.role().onAppendEntriesReply(")
@@ -114,8 +114,8 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .is("reads.confirmed(Long.MAX_VALUE"),
             bug("replies to older messages confirm reads", "Leader")
                     .in(Mix.DEPOSED)
-                    .was("node.commitIndex(), replication.nextSequence()")
-                    .is("node.commitIndex(), 0"),
+                    .was("followers.readIndex(), replication.nextSequence()")
+                    .is("followers.readIndex(), 0"),
             bug("a refusal of an older term answers a newer leader", "Receiver")
                     .in(Mix.OUTDATED)
                     .was("append.prevLogIndex(), 0, 0, 0, 0, 0, 0)")

@@ -39,7 +39,14 @@ class RaftLinksTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"HUB", "STALE_HUB", "FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"},
+            names = {
+                "HUB",
+                "STALE_HUB",
+                "FOLLOWER_FALLS_BEHIND",
+                "FOLLOWER_COMES_BACK",
+                "READ_ANYWHERE",
+                "WRITE_AT_FOLLOWER"
+            },
             mode = EnumSource.Mode.EXCLUDE)
     @Seeded
     void theDefaultsKeepARule(LinkRule rule, Seeds seeds) {

@@ -39,6 +39,12 @@ public final class CommitNotice {
         lastCommitTick = nowTick;
     }
 
+    /** Makes a notice due at once, since a follower's read waits for this commit. */
+    public void hurry(long nowTick) {
+        isDelayed = false;
+        dueTick = nowTick;
+    }
+
     /** Called when a message has carried the commit position to all followers. */
     public void onSent(long nowTick) {
         if (isDelayed && nowTick >= dueTick) {

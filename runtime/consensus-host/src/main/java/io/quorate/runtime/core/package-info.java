@@ -9,6 +9,8 @@
  *   <li>Elections: {@link ElectionBackoff} lengthens the timeouts after failed ones. {@link Priority} and
  *       {@link TakeoverPause} decide which node should lead.
  *   <li>Reads: {@link FastestQuorum} chooses whom a leader asks to confirm them.
+ *   <li>One round trip at a follower: {@link WaitingFollowers} is the leader's part, and {@link ForwardedReads} and
+ *       {@link EarlyCommit} are the follower's.
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail} and
  *       {@link CatchUpLog} keep entries for lagging peers.

@@ -324,8 +324,22 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     void hurry() {
-        if (pipeline.hurry()) {
+        if (pipeline.hurry(2 * roundTripNanos())) {
             onLoop(() -> {});
+        }
+    }
+
+    boolean awaitForwarded() {
+        boolean isFar = roundTrip.ticks() > 0;
+        if (isFar) {
+            hurry();
+        }
+        return isFar;
+    }
+
+    void onForwardedBy(NodeId peer) {
+        if (roundTrip.ticks() > 0) {
+            onLoop(() -> core.onForwardedBy(peer));
         }
     }
 

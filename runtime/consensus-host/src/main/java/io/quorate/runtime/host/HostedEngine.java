@@ -5,6 +5,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.support.ForwardingHints;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @hidden
  */
-public interface HostedEngine {
+public interface HostedEngine extends ForwardingHints {
 
     /** The lane that applies commands now; empty if there is none. */
     Optional<ApplyLane> applyLane();

@@ -350,6 +350,30 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
         }
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public boolean awaitForwarded() {
+        CoreLoop<M> running = loop;
+        return running != null && running.awaitForwarded();
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public void onForwardedBy(NodeId peer) {
+        CoreLoop<M> running = loop;
+        if (running != null) {
+            running.onForwardedBy(peer);
+        }
+    }
+
     @Override
     public CompletionStage<Long> snapshot() {
         CompletableFuture<Long> outcome = new CompletableFuture<>();

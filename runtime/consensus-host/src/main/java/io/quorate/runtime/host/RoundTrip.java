@@ -43,7 +43,7 @@ final class RoundTrip<M> {
     private final boolean hasLeases;
     private final Map<NodeId, Integer> peerTicks = new TreeMap<>();
     private long untilPollNanos;
-    private int ticks;
+    private volatile int ticks;
     private int tooShortPolls;
 
     /**
@@ -66,6 +66,7 @@ final class RoundTrip<M> {
         this.hasLeases = spec.capabilities().contains(Capability.LEASE_READ);
     }
 
+    /** The longest round trip to a voter. Any thread may call this. */
     int ticks() {
         return ticks;
     }

@@ -452,6 +452,30 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
      * @hidden
      */
     @Override
+    public boolean awaitForwarded() {
+        RunningGeneration running = serving;
+        return running != null && running.engine() instanceof HostedEngine hosted && hosted.awaitForwarded();
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public void onForwardedBy(NodeId peer) {
+        RunningGeneration running = serving;
+        if (running != null && running.engine() instanceof HostedEngine hosted) {
+            hosted.onForwardedBy(peer);
+        }
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
     public Optional<OperationProgress> snapshotProgress() {
         return Optional.ofNullable(serving).flatMap(running -> ServingLane.snapshotOf(running.engine()));
     }

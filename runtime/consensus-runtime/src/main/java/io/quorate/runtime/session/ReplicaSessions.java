@@ -31,6 +31,7 @@ import io.quorate.runtime.feed.Feed;
 import io.quorate.runtime.feed.FeedFolder;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
+import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
@@ -380,11 +381,15 @@ public final class ReplicaSessions implements AutoCloseable {
 
     private void onRun(NodeId from, ForwardLink.Kind kind, Run run) {
         switch (kind) {
-            case COMMAND ->
+            case COMMAND -> {
+                if (running().engine instanceof HostedEngine hosted) {
+                    hosted.onForwardedBy(from);
+                }
                 running().proposer.relay(run, outcomes -> {
                     traces.onOutcomes(outcomes);
                     link.send(from, ForwardLink.Kind.OUTCOME, outcomes);
                 });
+            }
             case TRACE -> traces.onReceived(run);
             case OUTCOME -> {
                 traces.onOutcomes(run);

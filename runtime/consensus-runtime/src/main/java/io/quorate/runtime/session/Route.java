@@ -49,6 +49,7 @@ final class Route {
     private final IntSupplier keysMax;
     private final TracedCommands traces;
     private volatile @Nullable View view;
+    private volatile boolean appliesFirst;
 
     Route(
             EngineContext context,
@@ -83,6 +84,9 @@ final class Route {
                 : status.failure();
         OptionalLong timestamp = clocks.timestamp(status, nowNanos);
         long jump = timestamp.isEmpty() ? 0 : clocks.possibleJumpMillis(status.membership(), timestamp.getAsLong());
+        if (status.leading()) {
+            appliesFirst = false;
+        }
         View fresh = new View(nowNanos, status.leader().orElse(self), timestamp, jump, failure);
         view = fresh;
         return fresh;
@@ -117,6 +121,7 @@ final class Route {
         if (isLocal(leader)) {
             proposer.relay(commands, callback);
         } else {
+            onForwarding();
             link.send(leader, ForwardLink.Kind.COMMAND, commands);
         }
     }
@@ -132,8 +137,21 @@ final class Route {
                 callback.accept(outcomes);
             });
         } else {
+            onForwarding();
             link.sendTraced(leader, commands, traces.onForwarded(commands.session(), traced, leader));
         }
+    }
+
+    private void onForwarding() {
+        boolean isFirst = engine instanceof HostedEngine hosted && hosted.awaitForwarded();
+        if (isFirst != appliesFirst) {
+            appliesFirst = isFirst;
+        }
+    }
+
+    /** Whether this replica may apply the commands that it forwards well before the leader's outcomes arrive. */
+    boolean appliesFirst() {
+        return appliesFirst;
     }
 
     /**

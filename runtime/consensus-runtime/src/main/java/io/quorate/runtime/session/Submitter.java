@@ -80,6 +80,9 @@ final class Submitter {
     /** The last session in which a command has needed its position. */
     private volatile long positionedSession = NO_SESSION;
 
+    /** The ID of the newest session. */
+    private volatile long newestSession = NO_SESSION;
+
     /**
      * The sequence number of the request to open a session. It starts at a random value, so that a late reply to a
      * request from before a restart is not mistaken for the current reply.
@@ -320,6 +323,13 @@ final class Submitter {
         actions.forEach(Runnable::run);
     }
 
+    /**
+     * Whether the outcomes of this session should come from this replica, which has them before the leader's arrive.
+     */
+    boolean takesOwnOutcomes(long sessionId) {
+        return sessionId == newestSession && route.appliesFirst();
+    }
+
     /** Whether {@link #onApplied} may need the commands of this session. */
     boolean needsPositions(long sessionId) {
         return sessionId == positionedSession;
@@ -388,6 +398,7 @@ final class Submitter {
         if (outcome.kind() == Outcome.Kind.OPENED) {
             session = new ClientSession(
                     Long.parseLong(outcome.detail().toUtf8()), view.timestamp().orElse(0), window);
+            newestSession = session.id();
             openRequest++;
             openRetry = RetryTimer.UNSENT;
             lastRefusal = "";

@@ -109,7 +109,7 @@ class ForwardedCallsRaceTest {
 
         private ForwardedCalls start(NodeId node) {
             ForwardLink link = linkOf(node, network);
-            ForwardedCalls calls = new ForwardedCalls(link, this, 100, request -> {
+            ForwardedCalls calls = new ForwardedCalls(link, this, 100, (sender, request) -> {
                 served.incrementAndGet();
                 return CompletableFuture.completedFuture(request);
             });

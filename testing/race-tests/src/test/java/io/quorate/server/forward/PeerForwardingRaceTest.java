@@ -5,6 +5,7 @@ import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.api.QueuedNetwork;
 import io.quorate.api.Replicas;
 import io.quorate.api.Transport;
@@ -37,7 +38,7 @@ class PeerForwardingRaceTest {
             Answers answers = new Answers();
             PeerForwarding forwarding = serving(new AnsweredService(answers));
             CompletableFuture<?>[] drained = {null};
-            concurrently(() -> forwarding.answer(CALL), () -> drained[0] = forwarding.drain());
+            concurrently(() -> forwarding.answer(NodeId.of(2), CALL), () -> drained[0] = forwarding.drain());
             boolean wasDrained = drained[0].isDone();
             check(answers.give() != wasDrained, "it waits exactly while a call is served");
             check(drained[0].isDone(), "it ends with the last answer");

@@ -184,12 +184,15 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     @Override
     public void timeOut(SearchedNode<PaxosMessage> node) {
         int ticksMax = 4 * ElectionBackoff.FACTOR_MAX * CONFIG.electionTicks();
-        for (int i = 0; i < ticksMax; i++) {
+        boolean hasProbed = false;
+        for (int i = 0; i < ticksMax && !hasProbed; i++) {
             for (SearchedNode.Sent<PaxosMessage> sent : node.take(new Input.Tick<>())) {
                 if (sent.message() instanceof Probe probe) {
                     ProbeReply granted = new ProbeReply(probe.ballot(), true, Ballot.NONE, 0);
-                    node.take(new Input.Received<>(sent.to(), granted));
-                    return;
+                    hasProbed = true;
+                    if (!node.take(new Input.Received<>(sent.to(), granted)).isEmpty()) {
+                        return;
+                    }
                 }
             }
         }

@@ -208,6 +208,11 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void onForwardedBy(NodeId peer) {
+        core.onForwardedBy(peer);
+    }
+
+    @Override
     public int electionTicks() {
         return core.electionTicks();
     }

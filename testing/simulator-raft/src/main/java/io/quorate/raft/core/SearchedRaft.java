@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.raft.core.RaftMessage.RequestVote;
 import io.quorate.raft.core.RaftMessage.RequestVoteReply;
+import io.quorate.runtime.CoreFactory;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.MessageCodec;
 import io.quorate.runtime.ProtocolCore;
@@ -40,9 +41,16 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
 
     private record Content(int hash, long termBefore) {}
 
+    private final CoreFactory<RaftMessage> cores;
     private final MessageCodec<RaftMessage> codec;
 
     public SearchedRaft(MessageCodec<RaftMessage> codec) {
+        this(SearchedRaft::core, codec);
+    }
+
+    /** @param cores must create its cores with {@link #core} */
+    public SearchedRaft(CoreFactory<RaftMessage> cores, MessageCodec<RaftMessage> codec) {
+        this.cores = cores;
         this.codec = codec;
     }
 
@@ -53,7 +61,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
 
     @Override
     public ProtocolCore<RaftMessage> create(CoreContext context) {
-        return core(context);
+        return cores.create(context);
     }
 
     @Override

@@ -4,7 +4,8 @@ package io.quorate.testkit.search;
  * An event that can happen at a node.
  *
  * @param kind the kind of event
- * @param number the number of the arriving packet, the number of the proposed command, or the count of synced batches
+ * @param number the number of the arriving packet, the number of the proposed command or the read, or the count of
+ *     synced batches
  * @param slow whether the node continues before its disk has synced the writes of this event
  */
 record Action(Kind kind, int number, boolean slow) {
@@ -15,7 +16,8 @@ record Action(Kind kind, int number, boolean slow) {
         PULSE(2),
         PROPOSAL(3),
         SYNC(4),
-        CRASH(5);
+        CRASH(5),
+        READ(6);
 
         private final int code;
 

@@ -15,7 +15,8 @@ final class ClusterState {
         PROPOSALS(8),
         CRASHES(12),
         REPEATS(16),
-        SLOW_SYNCS(20);
+        SLOW_SYNCS(20),
+        READS(24);
 
         private final int shift;
 

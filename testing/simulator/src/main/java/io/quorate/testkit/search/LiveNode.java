@@ -18,6 +18,9 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
     /** A decided position. The command is empty for an entry of the protocol itself. */
     record Decision(long position, String command) {}
 
+    /** A read with its read index. */
+    record Read(long id, long position) {}
+
     private record Held<M>(long lsn, Sent<M> sent) {}
 
     private record Load(long fromLsn, long toLsn) {}
@@ -39,6 +42,7 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
     private final List<Sent<M>> outgoing = new ArrayList<>();
     private final List<Sent<M>> batch = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();
+    private final List<Read> reads = new ArrayList<>();
     private final List<V> views = new ArrayList<>();
     private int durable;
     private long decided;
@@ -157,6 +161,12 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         return taken;
     }
 
+    List<Read> takeReads() {
+        List<Read> taken = List.copyOf(reads);
+        reads.clear();
+        return taken;
+    }
+
     List<Decision> takeDecisions() {
         List<Decision> taken = List.copyOf(decisions);
         decisions.clear();
@@ -226,6 +236,11 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         RuleBroken.unless(position == decided + 1, "node %s decides %d after %d", self, position, decided);
         decided = position;
         decisions.add(new Decision(position, command));
+    }
+
+    @Override
+    public void releaseRead(long id, long position) {
+        reads.add(new Read(id, position));
     }
 
     @Override

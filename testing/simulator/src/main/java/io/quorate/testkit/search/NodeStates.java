@@ -2,6 +2,7 @@ package io.quorate.testkit.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 import java.util.ArrayList;
@@ -107,6 +108,7 @@ final class NodeStates<M, V> {
         node.takeOutgoing();
         node.takeDecisions();
         node.takeViews();
+        node.takeReads();
         if (!state.isReproduced && !node.fingerprint(fingerprint).equals(state.fingerprint)) {
             throw new RuleBroken("node " + state.self + " is not deterministic: equal inputs led to another state");
         }
@@ -134,7 +136,12 @@ final class NodeStates<M, V> {
             }
             case ELECTION -> cluster.protocol().timeOut(node);
             case PULSE -> cluster.protocol().pulse(node);
-            case PROPOSAL -> node.take(new Input.Proposed<>(action.number(), Bytes.utf8("c" + action.number())));
+            case PROPOSAL -> {
+                // Any peer may be the one that waits for it.
+                cluster.members().voters().forEach(node.core()::onForwardedBy);
+                node.take(new Input.Proposed<>(action.number(), Bytes.utf8("c" + action.number())));
+            }
+            case READ -> node.take(new Input.ReadRequested<>(action.number(), ReadMode.LINEARIZABLE));
             case SYNC -> node.sync(action.number());
             case CRASH -> throw new IllegalArgumentException("a crash needs a new boot");
         }
@@ -148,7 +155,9 @@ final class NodeStates<M, V> {
         int[] sent = distinct(packets.numbers(node.self(), node.takeOutgoing()));
         NodeState<V> next = intern(before, action, bootDisk, node);
         long ledEpoch = next.leading ? node.status().epoch() : 0;
-        Transition.Seen<V> seen = new Transition.Seen<>(node.takeViews(), node.takeDecisions(), ledEpoch);
+        long begunRead = action.kind() == Action.Kind.READ ? action.number() : 0;
+        Transition.Seen<V> seen =
+                new Transition.Seen<>(node.takeViews(), node.takeDecisions(), ledEpoch, begunRead, node.takeReads());
         return Transition.of(next.number, sent, wrote, seen);
     }
 

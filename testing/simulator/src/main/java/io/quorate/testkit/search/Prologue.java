@@ -52,6 +52,11 @@ public final class Prologue {
         return with(new Line(Kind.PROPOSAL, node, 0, ""));
     }
 
+    /** A client begins a linearizable read. */
+    public Prologue read(int node) {
+        return with(new Line(Kind.READ, node, 0, ""));
+    }
+
     public Prologue pulse(int node) {
         return with(new Line(Kind.PULSE, node, 0, ""));
     }

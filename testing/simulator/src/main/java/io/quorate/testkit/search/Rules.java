@@ -15,6 +15,9 @@ final class Rules<M, V> {
 
     private record LeaderOf(long epoch) {}
 
+    /** Its value is the last position that any node had decided when the read began. */
+    private record ReadBegun(long id) {}
+
     private final SearchedProtocol<M, V> protocol;
     private final List<Facts> facts = new ArrayList<>();
     private final Map<Facts, Integer> numbers = new HashMap<>();
@@ -55,6 +58,9 @@ final class Rules<M, V> {
 
     private Facts checkStep(NodeId node, Transition.Seen<V> seen, Facts before) {
         Facts now = before;
+        if (seen.begunRead() != 0) {
+            now = now.withFirst(new ReadBegun(seen.begunRead()), lastDecided(now));
+        }
         for (V view : seen.views()) {
             now = protocol.check(node, view, now);
         }
@@ -69,7 +75,28 @@ final class Rules<M, V> {
                 now = now.with("a command is decided once", command, decision.position());
             }
         }
+        for (LiveNode.Read read : seen.reads()) {
+            checkRead(node, read, now);
+        }
         return now;
+    }
+
+    private static void checkRead(NodeId node, LiveNode.Read read, Facts facts) {
+        long floor = (long) facts.get(new ReadBegun(read.id())).orElse(0L);
+        RuleBroken.unless(
+                read.position() >= floor,
+                "reads are fresh: node %s reads at %d, and %d was decided before",
+                node,
+                read.position(),
+                floor);
+    }
+
+    private static long lastDecided(Facts facts) {
+        long position = 0;
+        while (facts.get(new Decided(position + 1)).isPresent()) {
+            position++;
+        }
+        return position;
     }
 
     /**

@@ -38,6 +38,7 @@ final class ScheduleText<M> {
             case ELECTION -> "has an election timeout" + slow;
             case PULSE -> "sees a little time pass" + slow;
             case PROPOSAL -> "is handed command c" + action.number() + slow;
+            case READ -> "begins read " + action.number() + slow;
             case SYNC -> "has synced " + (action.slow() ? action.number() + " writes" : "all it wrote");
             case CRASH -> "crashes, loses what was not synced, and comes back" + slow;
         };

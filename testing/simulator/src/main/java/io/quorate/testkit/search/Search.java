@@ -26,6 +26,9 @@ import java.util.function.Supplier;
  */
 public final class Search<M, V> {
 
+    /** Reads and commands share their IDs, and those of the prologue are higher still. */
+    private static final int READ_OFFSET = SearchBounds.EVENTS_MAX + 1;
+
     private final SearchedProtocol<M, V> protocol;
     private final SearchBounds bounds;
     private final int count;
@@ -163,7 +166,7 @@ public final class Search<M, V> {
         int node = line.node() - 1;
         int number = switch (line.kind()) {
             case DELIVERY -> findInFlight(line);
-            case PROPOSAL -> Prologue.COMMAND_OFFSET + taken.size();
+            case PROPOSAL, READ -> Prologue.COMMAND_OFFSET + taken.size();
             default -> 0;
         };
         Step step = new Step(node, new Action(line.kind(), number, false), false);
@@ -240,6 +243,10 @@ public final class Search<M, V> {
             int number = 1 + ClusterState.count(state, count, Count.PROPOSALS);
             exploreEvent(state, path, node, Action.Kind.PROPOSAL, number);
         }
+        if (may(state, Count.READS)) {
+            int number = READ_OFFSET + ClusterState.count(state, count, Count.READS);
+            exploreEvent(state, path, node, Action.Kind.READ, number);
+        }
         if (may(state, Count.CRASHES)) {
             explore(state, path, new Step(node, new Action(Action.Kind.CRASH, 0, false), false));
             if (may(state, Count.SLOW_SYNCS)) {
@@ -256,6 +263,7 @@ public final class Search<M, V> {
             case CRASHES -> bounds.crashes();
             case REPEATS -> bounds.repeats();
             case SLOW_SYNCS -> bounds.slowSyncs();
+            case READS -> bounds.reads();
         };
         return ClusterState.count(state, count, what) < max;
     }
@@ -341,6 +349,7 @@ public final class Search<M, V> {
             case PULSE -> ClusterState.increment(next, count, Count.PULSES);
             case PROPOSAL -> ClusterState.increment(next, count, Count.PROPOSALS);
             case CRASH -> ClusterState.increment(next, count, Count.CRASHES);
+            case READ -> ClusterState.increment(next, count, Count.READS);
             case DELIVERY, SYNC -> {}
         }
         if (step.again()) {

@@ -16,6 +16,7 @@ package io.quorate.testkit.search;
  * @param repeats how often a message arrives a second time
  * @param slowSyncs how often a node continues before its disk has synced its last write
  * @param states the number of states after which the search aborts, without having exhausted the bounds
+ * @param reads how many linearizable reads clients begin, at any node
  */
 public record SearchBounds(
         int nodes,
@@ -26,7 +27,8 @@ public record SearchBounds(
         int crashes,
         int repeats,
         int slowSyncs,
-        int states) {
+        int states,
+        int reads) {
 
     /** The largest bound of each kind of event. */
     public static final int EVENTS_MAX = 15;
@@ -47,6 +49,21 @@ public record SearchBounds(
         check("repeats", repeats, 0, EVENTS_MAX);
         check("slow syncs", slowSyncs, 0, EVENTS_MAX);
         check("states", states, 1, Integer.MAX_VALUE);
+        check("reads", reads, 0, EVENTS_MAX);
+    }
+
+    /** Bounds without reads. */
+    public SearchBounds(
+            int nodes,
+            int steps,
+            int elections,
+            int pulses,
+            int proposals,
+            int crashes,
+            int repeats,
+            int slowSyncs,
+            int states) {
+        this(nodes, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states, 0);
     }
 
     private static void check(String what, int value, int min, int max) {
@@ -56,35 +73,39 @@ public record SearchBounds(
     }
 
     public SearchBounds withNodes(int count) {
-        return new SearchBounds(count, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(count, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withSteps(int max) {
-        return new SearchBounds(nodes, max, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, max, elections, pulses, proposals, crashes, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withElections(int max) {
-        return new SearchBounds(nodes, steps, max, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, max, pulses, proposals, crashes, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withPulses(int max) {
-        return new SearchBounds(nodes, steps, elections, max, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, max, proposals, crashes, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withProposals(int max) {
-        return new SearchBounds(nodes, steps, elections, pulses, max, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, max, crashes, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withCrashes(int max) {
-        return new SearchBounds(nodes, steps, elections, pulses, proposals, max, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, max, repeats, slowSyncs, states, reads);
     }
 
     public SearchBounds withRepeats(int max) {
-        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, max, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, max, slowSyncs, states, reads);
     }
 
     public SearchBounds withSlowSyncs(int max) {
-        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, repeats, max, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, repeats, max, states, reads);
+    }
+
+    public SearchBounds withReads(int max) {
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states, max);
     }
 
     @Override
@@ -98,7 +119,7 @@ public record SearchBounds(
                 + pulses
                 + " pulses, "
                 + proposals
-                + " proposals, "
+                + " proposals, " + (reads == 0 ? "" : reads + " reads, ")
                 + crashes
                 + " crashes, "
                 + repeats

@@ -42,6 +42,10 @@ final class SearchedCluster<M, V> {
         this.members = Membership.initial(voters);
     }
 
+    Membership members() {
+        return members;
+    }
+
     SearchedProtocol<M, V> protocol() {
         return protocol;
     }

@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * The rules and events of one protocol for a search. The search itself checks the rules that all protocols share: each
- * position is decided once, each command is decided once, an epoch has one leader, and a core never fails.
+ * position is decided once, each command is decided once, an epoch has one leader, a read misses nothing that any node
+ * had decided when it began, and a core never fails.
  *
  * <p>Rules inspect a node through a view, which is an immutable copy of its state. To compare different nodes, or the
  * present with the past, they record {@link Facts}.

@@ -14,8 +14,15 @@ final class Transition<V> {
      * @param views copies of the node's successive states up to the end of the event, oldest first
      * @param decisions the node's decisions
      * @param ledEpoch the epoch that the node leads, 0 if it does not lead
+     * @param begunRead the ID of the read that the event begins; 0 if none
+     * @param reads the reads that the node has released
      */
-    record Seen<V>(List<V> views, List<LiveNode.Decision> decisions, long ledEpoch) {}
+    record Seen<V>(
+            List<V> views,
+            List<LiveNode.Decision> decisions,
+            long ledEpoch,
+            long begunRead,
+            List<LiveNode.Read> reads) {}
 
     /** The ID of the node's state after the event. */
     final int next;
@@ -53,7 +60,7 @@ final class Transition<V> {
     }
 
     static <V> Transition<V> broken(String rule) {
-        Seen<V> nothing = new Seen<>(List.of(), List.of(), 0);
+        Seen<V> nothing = new Seen<>(List.of(), List.of(), 0, 0, List.of());
         return new Transition<>(-1, new int[0], false, nothing, rule);
     }
 }

@@ -47,10 +47,15 @@ public enum Fault {
      * Each sync takes as long as an election timeout. Several nodes may then never agree on a leader, so this fault is
      * only injected on request.
      */
-    SLOW_DISK;
+    SLOW_DISK,
+    /**
+     * Transports report round trips as between sites, so engines do what only pays there. The network stays as it is.
+     * This is only injected on request, and then in half of the worlds that are not harsh.
+     */
+    DISTANCE;
 
     /** The faults that every engine has to survive: all that are not injected on request only. */
     public static Set<Fault> usual() {
-        return EnumSet.complementOf(EnumSet.of(DISGUISE, SLOW_DISK));
+        return EnumSet.complementOf(EnumSet.of(DISGUISE, SLOW_DISK, DISTANCE));
     }
 }

@@ -46,6 +46,8 @@ final class LinkCheck {
             case FAR_VOTER -> () -> farVoter(leader);
             case BROKEN_LINK -> () -> brokenLink(leader, follower);
             case HUNG_DISK -> () -> hungDisk(leader);
+            case READ_ANYWHERE -> () -> new RoundTripCheck(cluster, load).checkReads();
+            case WRITE_AT_FOLLOWER -> () -> new RoundTripCheck(cluster, load).checkWrite(leader, follower);
             case HUB -> () -> hub(follower);
             case STALE_HUB -> () -> staleHub(leader, follower);
             case FOLLOWER_FALLS_BEHIND -> () -> thinLink(leader, follower, QueueCheck::fallBehind);

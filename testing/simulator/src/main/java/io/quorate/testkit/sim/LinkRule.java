@@ -36,5 +36,12 @@ public enum LinkRule {
      */
     FOLLOWER_FALLS_BEHIND,
     /** As {@link #FOLLOWER_FALLS_BEHIND}, for the log that a follower has missed in an absence. */
-    FOLLOWER_COMES_BACK
+    FOLLOWER_COMES_BACK,
+    /** Between sites, a linearizable read takes one round trip at every node. */
+    READ_ANYWHERE,
+    /**
+     * Between sites, a follower applies a command that it has forwarded half a round trip and the syncs after the
+     * leader has got it. The group must have three voters, and use no leases.
+     */
+    WRITE_AT_FOLLOWER
 }

@@ -101,6 +101,11 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
+    public void onForwardedBy(NodeId peer) {
+        core.onForwardedBy(peer);
+    }
+
+    @Override
     public int electionTicks() {
         return core.electionTicks();
     }

@@ -184,13 +184,13 @@ final class Oracle {
     }
 
     /**
-     * Checks a read that was served at {@code position}. When the read began, {@code floor} was the last acknowledged
-     * position.
+     * Checks a read that was served at {@code position}. When the read began, {@code floor} was the last command that
+     * any node had decided.
      */
     void read(int node, long floor, long position, MachineState state) {
         world.stats.count(Metric.READS_SERVED);
         if (position < floor) {
-            fail(node, "allows a read at " + position + ", but " + floor + " was acknowledged");
+            fail(node, "allows a read at " + position + ", but " + floor + " was decided before it began");
         } else if (state.position() < newestCommand[(int) Math.min(position, size)]) {
             fail(node, "allows a read at " + position + " with a state of " + state.position());
         }

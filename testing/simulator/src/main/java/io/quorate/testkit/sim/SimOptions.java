@@ -76,6 +76,13 @@ public record SimOptions(
         return with(copy -> copy.faults = others);
     }
 
+    /** The same options with {@link Fault#DISTANCE} among their faults. */
+    public SimOptions withDistance() {
+        Set<Fault> more = EnumSet.of(Fault.DISTANCE);
+        more.addAll(faults);
+        return withFaults(more);
+    }
+
     /** The same options with a longer or shorter fault phase. */
     public SimOptions withTurmoil(Duration other) {
         return with(copy -> copy.turmoil = other);

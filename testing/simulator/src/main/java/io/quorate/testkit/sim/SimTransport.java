@@ -148,7 +148,7 @@ final class SimTransport implements Transport {
                 0,
                 process.connectsTo(peer),
                 links == null
-                        ? 0
+                        ? process.world.swarm.reportedRoundTripNanos
                         : links.measuredNanos(
                                 process.computer().index(),
                                 process.machineOf(peer).index()),

@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.host.HostedEngine;
 import io.quorate.testkit.history.RegisterHistory;
 import io.quorate.testkit.sim.Trace.What;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SimWorkload {
 
     private static final long READ_NANOS = 2_000_000;
-    private static final double LEASED_SHARE_MIN = 0.5;
+    private static final double READ_SHARE_MIN = 0.5;
 
     private final World world;
     private final SimCluster cluster;
@@ -29,6 +30,7 @@ final class SimWorkload {
     private final SimRandom random;
     private final long thinkNanos;
     private final boolean readsUnderLeases;
+    private final boolean isFar;
     private final double readShare;
     private final List<Client> clients = new ArrayList<>();
     private final RegisterHistory history = new RegisterHistory();
@@ -42,7 +44,9 @@ final class SimWorkload {
         this.random = world.random.split("clients");
         this.thinkNanos = world.swarm.clients * 1_000_000_000L / options.operationsPerSecond();
         this.readsUnderLeases = options.leases();
-        this.readShare = readsUnderLeases ? Math.max(LEASED_SHARE_MIN, world.swarm.readShare) : world.swarm.readShare;
+        this.isFar = world.swarm.reportedRoundTripNanos > 0;
+        this.readShare =
+                readsUnderLeases || isFar ? Math.max(READ_SHARE_MIN, world.swarm.readShare) : world.swarm.readShare;
         for (int i = 0; i < world.swarm.clients; i++) {
             clients.add(new Client());
         }
@@ -170,6 +174,10 @@ final class SimWorkload {
             inHistory = history.write(Registers.of(number), Registers.value(number));
             world.trace.record(What.CLIENT, target, number, bytes);
             at.log("is asked for operation ", number);
+            if (isFar && engine instanceof HostedEngine hosted) {
+                // As if some peer had forwarded the command.
+                hosted.onForwardedBy(cluster.node(random.below(cluster.size())).id());
+            }
             engine.propose(command(number, bytes)).whenComplete((result, failure) -> {
                 if (at.isDead()) {
                     return;
@@ -208,7 +216,8 @@ final class SimWorkload {
         }
 
         private void read(ConsensusEngine engine, SimProcess at) {
-            long floor = oracle.acknowledged();
+            // A replica may answer its caller as soon as it has decided a command.
+            long floor = oracle.lastCommand();
             boolean leased = readsUnderLeases && random.chance(0.7);
             operation = -1;
             int register = Registers.of(history.size());

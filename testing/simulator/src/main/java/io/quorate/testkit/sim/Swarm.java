@@ -45,6 +45,9 @@ final class Swarm {
     final double snapshotShare;
     final int commandBytesMax;
 
+    /** The round trip that transports report on the hostile network. */
+    final long reportedRoundTripNanos;
+
     Swarm(SimOptions options, SimRandom random) {
         nodes = drawNodes(options, random);
         int drawn = random.below(10);
@@ -79,6 +82,8 @@ final class Swarm {
         readShare = random.chance(0.5) ? 0 : random.between(0.05, 0.6);
         snapshotShare = random.chance(0.5) ? 0 : random.between(0.005, 0.05);
         commandBytesMax = random.chance(0.1) ? 2_000 : 40;
+        boolean isFar = has(Fault.DISTANCE) && (options.harsh() || random.chance(0.5));
+        reportedRoundTripNanos = isFar ? 25 * MILLI : 0;
     }
 
     boolean has(Fault fault) {

@@ -28,6 +28,7 @@ final class CountedNetwork {
     private final CountedThreads threads;
     private final Map<NodeId, Endpoint> endpoints = new TreeMap<>();
     private long messages;
+    private long roundTripNanos;
 
     CountedNetwork(CountedThreads threads) {
         this.threads = threads;
@@ -37,6 +38,11 @@ final class CountedNetwork {
         Endpoint endpoint = new Endpoint(token);
         endpoints.put(node, endpoint);
         return endpoint;
+    }
+
+    /** From now on, each envelope travels alone, and takes half of this time. */
+    void lengthen(Duration roundTrip) {
+        roundTripNanos = roundTrip.toNanos();
     }
 
     long messages() {
@@ -57,6 +63,11 @@ final class CountedNetwork {
         @Override
         public boolean send(Channel channel, Envelope envelope) {
             messages++;
+            if (roundTripNanos > 0) {
+                Endpoint peer = Objects.requireNonNull(endpoints.get(envelope.to()));
+                threads.schedule(roundTripNanos / 2, () -> peer.receive(new Sent(channel, envelope), token));
+                return true;
+            }
             List<Sent> batch = waiting.computeIfAbsent(envelope.to(), peer -> new ArrayList<>());
             batch.add(new Sent(channel, envelope));
             if (batch.size() == 1) {
@@ -83,7 +94,22 @@ final class CountedNetwork {
             return endpoints.entrySet().stream()
                     .filter(entry -> !entry.getValue().equals(this))
                     .map(entry -> new PeerLink(
-                            entry.getKey(), "", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1))
+                            entry.getKey(),
+                            "",
+                            true,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            1,
+                            roundTripNanos,
+                            Optional.empty(),
+                            -1))
                     .toList();
         }
 

@@ -11,7 +11,8 @@ import java.util.TreeSet;
 
 /** Worlds in which Redis clients use all nodes, under all faults, of each engine in turn. */
 public final class RespWorlds {
-    private static final SimOptions OPTIONS = SimOptions.DEFAULT.withOperationsPerSecond(4);
+    private static final SimOptions OPTIONS =
+            SimOptions.DEFAULT.withOperationsPerSecond(4).withDistance();
 
     /** The simulator takes a snapshot after each batch, so a world with a huge value is short. */
     private static final SimOptions SHORT = OPTIONS.withTurmoil(Duration.ofSeconds(2));

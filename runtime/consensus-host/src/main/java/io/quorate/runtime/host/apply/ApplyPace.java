@@ -52,12 +52,13 @@ public final class ApplyPace {
     /**
      * Delays no batch for a moment, since a caller waits whom the engine does not know. Any thread may call this.
      *
+     * @param linkNanos how much longer a command may take because of long links
      * @return whether a batch may be delayed at present, so that the caller must wake the loop
      */
-    public boolean hurry() {
+    public boolean hurry(long linkNanos) {
         long now = lanes.nanoTime();
         boolean wasPaced = now - hurryEndNanos >= 0;
-        hurryEndNanos = now + HURRY_NANOS;
+        hurryEndNanos = now + HURRY_NANOS + linkNanos;
         return wasPaced;
     }
 

@@ -113,8 +113,8 @@ public final class ApplyPipeline {
     }
 
     /** As {@link ApplyPace#hurry}. */
-    public boolean hurry() {
-        return pace.hurry();
+    public boolean hurry(long linkNanos) {
+        return pace.hurry(linkNanos);
     }
 
     /** Whether a batch waits for the apply lane, or runs there. */

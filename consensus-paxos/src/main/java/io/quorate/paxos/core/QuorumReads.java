@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The reads that wait for other nodes: for the leader's read index, or for a prepare quorum. A prepare quorum shares a
- * voter with every accept quorum, so it has seen every completed write.
+ * The reads that wait for a prepare quorum instead of a leader. A prepare quorum shares a voter with every accept
+ * quorum, so it has seen every completed write.
  */
-final class PeerReads {
+final class QuorumReads {
 
     /** Receives a read that may be served once {@code position} is applied. */
     @FunctionalInterface
@@ -42,46 +42,11 @@ final class PeerReads {
         }
     }
 
-    private final TreeMap<Long, Long> leaderReads = new TreeMap<>();
     private final TreeMap<Long, PendingRead> quorumReads = new TreeMap<>();
 
     boolean isEmpty() {
-        return leaderReads.isEmpty() && quorumReads.isEmpty();
+        return quorumReads.isEmpty();
     }
-
-    // ---- reads through the leader ----
-
-    void askedLeader(long id, long deadline) {
-        boolean isNew = leaderReads.put(id, deadline) == null;
-        check(isNew, "every request is answered: read %d is requested again at %d", id, deadline);
-    }
-
-    /** Ends a read, and returns whether it was still waiting. */
-    boolean endLeaderRead(long id) {
-        return leaderReads.remove(id) != null;
-    }
-
-    /** Removes and returns the reads through the leader that have timed out. */
-    List<Long> expireLeaderReads(long now) {
-        List<Long> expired = new ArrayList<>();
-        Iterator<Map.Entry<Long, Long>> pending = leaderReads.entrySet().iterator();
-        while (pending.hasNext()) {
-            Map.Entry<Long, Long> next = pending.next();
-            if (next.getValue() <= now) {
-                expired.add(next.getKey());
-                pending.remove();
-            }
-        }
-        return expired;
-    }
-
-    List<Long> drainLeaderReads() {
-        List<Long> all = new ArrayList<>(leaderReads.keySet());
-        leaderReads.clear();
-        return all;
-    }
-
-    // ---- quorum reads ----
 
     void askedQuorum(long id, long deadline, Configuration configuration) {
         boolean isNew = quorumReads.put(id, new PendingRead(deadline, configuration)) == null;

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class PeerReadsTest {
+class QuorumReadsTest {
 
     private final Configuration voters = Configuration.of(0, 0, Bench.voters(1, 3), "majority");
 
     @Test
     void aQuorumReleasesOnlyTheReadThatItAnswered() {
-        PeerReads reads = new PeerReads();
+        QuorumReads reads = new QuorumReads();
         for (long id = 1; id <= 3; id++) {
             reads.askedQuorum(id, 100, voters);
         }
