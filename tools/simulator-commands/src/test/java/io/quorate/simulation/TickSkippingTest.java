@@ -153,8 +153,10 @@ class TickSkippingTest {
         Method script = SEARCH.plant(mistake)
                 .loadClass(SkippingRule.class.getName())
                 .getMethod("brokenRule", String.class, long.class);
-        assertThat(SEARCH.find(mistake, seed -> (Optional<?>) script.invoke(null, rule.name(), seed))
-                        .rule())
-                .contains(symptom);
+        // In some worlds, the mistake first breaks another rule.
+        SEARCH.find(
+                mistake,
+                seed -> ((Optional<?>) script.invoke(null, rule.name(), seed))
+                        .filter(broken -> broken.toString().contains(symptom)));
     }
 }
