@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that keep engines, transports, stores and the server from knowing each other. */
 class ArchitectureTest {
-    private static final long API_LINES_MAX = 10_831;
+    private static final long API_LINES_MAX = 10_840;
 
     private static final Map<String, Path> MODULES = Checkout.modules();
 

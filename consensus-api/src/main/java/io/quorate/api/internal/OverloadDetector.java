@@ -106,9 +106,18 @@ public final class OverloadDetector {
 
     /** @param timeout that of the calls, from their arrival */
     public OverloadDetector(Duration timeout, LongSupplier nanoTime) {
+        this(timeout, Math.max(LONG_WAIT_NANOS, timeout.toNanos() / 2), nanoTime);
+    }
+
+    /** For a queue that cannot refuse the calls that it holds. Those would time out if it waited for a cold server. */
+    public static OverloadDetector withoutPatience(Duration timeout, LongSupplier nanoTime) {
+        return new OverloadDetector(timeout, LONG_WAIT_NANOS, nanoTime);
+    }
+
+    private OverloadDetector(Duration timeout, long patientWaitNanos, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.waitNanosMax = (long) (TIMEOUT_SHARE_MAX * timeout.toNanos());
-        this.patientWaitNanos = Math.max(LONG_WAIT_NANOS, timeout.toNanos() / 2);
+        this.patientWaitNanos = patientWaitNanos;
         this.steppedNanos = nanoTime.getAsLong();
         this.succeededNanos = steppedNanos;
         this.resumedNanos = steppedNanos;

@@ -71,7 +71,7 @@ public final class CallbackLane {
         this.nanoTime = nanoTime;
         this.threadsMax = threadsMax;
         this.burstNanos = nanoTime.getAsLong();
-        this.detector = new OverloadDetector(SubmitLimits.DEFAULT.timeout(), nanoTime);
+        this.detector = OverloadDetector.withoutPatience(SubmitLimits.DEFAULT.timeout(), nanoTime);
     }
 
     public void execute(Runnable action) {

@@ -2,7 +2,9 @@ package io.quorate.runtime.host.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.SubmitLimits;
 import io.quorate.support.Burst;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,6 +17,7 @@ class CallbackLaneTest {
     private final Deque<Runnable> timer = new ArrayDeque<>();
     private final List<String> done = new ArrayList<>();
     private long now;
+    private long refusedNanos;
     private final CallbackLane lane = new CallbackLane(pool::add, timer::add, () -> now, 2);
 
     private void call() {
@@ -44,5 +47,27 @@ class CallbackLaneTest {
         pool.remove().run();
 
         assertThat(done).containsExactly("sent", "returned");
+    }
+
+    @Test
+    void aNewLaneRefusesBeforeItHoldsMoreThanItCanRunInTime() {
+        lane.execute(this::takeLongWhileFiveArrive);
+
+        pool.remove().run();
+
+        assertThat(Duration.ofNanos(now - refusedNanos)).isLessThan(SubmitLimits.DEFAULT.timeout());
+    }
+
+    private void takeLongWhileFiveArrive() {
+        now += 100_000_000;
+        if (!timer.isEmpty()) {
+            timer.remove().run();
+        }
+        if (refusedNanos == 0 && (lane.refusal() != null || now > 60_000_000_000L)) {
+            refusedNanos = now;
+        }
+        for (int i = 0; i < 5 && refusedNanos == 0; i++) {
+            lane.execute(this::takeLongWhileFiveArrive);
+        }
     }
 }
