@@ -4,8 +4,8 @@ import io.quorate.support.ResultWindow;
 
 /**
  * How many attempts a {@link Pipeline} may have in flight. It begins with a few, and after an overload with as many as
- * the replica has just served. Each success allows one more, if at least half of them are in use. So the backlog of a
- * crowd stays in its clients, where it costs the replica nothing, and can still be refused.
+ * the replica has just served. Each success allows one more, up to twice as many as have been in use. So the backlog of
+ * a crowd stays in its clients, where it costs the replica nothing, and can still be refused.
  */
 final class Pace {
 
