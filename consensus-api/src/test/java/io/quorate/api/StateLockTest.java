@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class StateLockTest {
 
+    private static final long TURN_NANOS = 50_000_000;
+
     private final StateLock lock = new StateLock();
     private final List<Runnable> nextTurns = new CopyOnWriteArrayList<>();
     private final StateLock.Remote remote = nextTurns::add;
@@ -54,6 +56,31 @@ class StateLockTest {
         lock.lock();
 
         assertThat(query).isCompleted();
+    }
+
+    @Test
+    void changesHaveTheStateForATurnAfterRemoteQueriesHaveHadOne() {
+        lock.lock();
+        CompletableFuture<Long> ended =
+                lock.query(StateLockTest::useUpTheTurn, remote).toCompletableFuture();
+        CompletableFuture<Long> next = lock.query(System::nanoTime, remote).toCompletableFuture();
+        lock.unlock();
+        nextTurns.removeFirst().run();
+
+        while (!next.isDone()) {
+            lock.lock();
+            lock.unlock();
+        }
+
+        assertThat(next.join() - ended.join()).isGreaterThanOrEqualTo(TURN_NANOS);
+    }
+
+    private static long useUpTheTurn() {
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < TURN_NANOS) {
+            Thread.onSpinWait();
+        }
+        return System.nanoTime();
     }
 
     @Test

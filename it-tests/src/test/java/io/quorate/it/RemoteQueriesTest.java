@@ -12,6 +12,7 @@ import io.quorate.api.NamedQuery;
 import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Replica;
+import io.quorate.api.StateLock;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
@@ -185,6 +186,19 @@ class RemoteQueriesTest {
         threads.forCall().execute(() -> own.complete(true));
 
         assertThat(own.join()).isTrue();
+    }
+
+    @Test
+    void onlyTheQueriesOfRemoteCallersGiveWayToCommands() {
+        CallbackThreads threads = parts.add(new CallbackThreads(new NodeBudget(Long.MAX_VALUE).requests()));
+        Callbacks.Target remote = threads.callRemotely(threads::forCall);
+        CompletableFuture<Callbacks.Target> following = new CompletableFuture<>();
+
+        remote.execute(() -> following.complete(threads.forCall()));
+
+        assertThat(remote).isInstanceOf(StateLock.Remote.class);
+        assertThat(following.join()).isInstanceOf(StateLock.Remote.class);
+        assertThat(threads.forCall()).isNotInstanceOf(StateLock.Remote.class);
     }
 
     @Test

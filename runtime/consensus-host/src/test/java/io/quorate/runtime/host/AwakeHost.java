@@ -7,7 +7,7 @@ import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A node with many groups that lets none of them sleep. */
+/** A node with many groups that lets none of them sleep. Half of each round trip is their queue. */
 record AwakeHost(NodeBudget budget) implements GroupHost {
     @Override
     public Lanes lanes() {
@@ -64,6 +64,11 @@ record AwakeHost(NodeBudget budget) implements GroupHost {
     @Override
     public List<PeerLink> recentLinks(Transport ofGroup) {
         return ofGroup.links();
+    }
+
+    @Override
+    public long lengthNanos(PeerLink link) {
+        return link.roundTripNanos() / 2;
     }
 
     @Override

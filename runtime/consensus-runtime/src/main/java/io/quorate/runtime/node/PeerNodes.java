@@ -72,6 +72,12 @@ final class PeerNodes {
         return recentLinks;
     }
 
+    /** The round trip of one of those links, without the queue that the groups put before it. */
+    long lengthNanos(PeerLink link) {
+        PeerNode peer = peers.get(link.peer());
+        return peer == null ? link.roundTripNanos() : peer.length().nanos();
+    }
+
     /** The ticks since the start: a clock that stops while this node is paused. */
     long ticks() {
         return ticks.get();

@@ -187,8 +187,7 @@ final class SharedHost implements GroupHost {
 
     @Override
     public long lengthNanos(PeerLink link) {
-        PeerNode peer = node.peers().get(link.peer());
-        return peer == null ? link.roundTripNanos() : peer.length().nanos();
+        return node.peers().lengthNanos(link);
     }
 
     @Override

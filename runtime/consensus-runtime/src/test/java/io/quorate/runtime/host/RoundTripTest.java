@@ -59,6 +59,17 @@ class RoundTripTest {
     }
 
     @Test
+    void theWindowsOfAGroupFollowItsNodeAndItsTimeoutsThePings() {
+        try (Rig rig = new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))))) {
+            rig.engine.start();
+            pass(rig, 1, 280);
+
+            assertThat(rig.core().inputs)
+                    .contains(new Input.PeerRoundTrip<>(NodeId.of(2), 14), new Input.RoundTrip<>(28));
+        }
+    }
+
+    @Test
     void aLinkInUseWithoutARoundTripMayBeOfAnyLength() {
         try (Rig rig = withTimeout(500)) {
             pass(rig, 1, 0, 10);

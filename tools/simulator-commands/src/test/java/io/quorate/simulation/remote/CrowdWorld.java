@@ -33,7 +33,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A world on healthy links in which 1, 20 or 200 remote clients offer ten times the load that the group can apply. One
- * further client stays modest. A crowd of 200 begins with the commands of three seconds, as after a cold start.
+ * further client stays modest. A crowd of 200 begins with the commands of three seconds, as after a cold start, and
+ * half of it connects only during the overload.
  */
 public final class CrowdWorld implements SimServer {
 
@@ -202,12 +203,16 @@ public final class CrowdWorld implements SimServer {
             links.open(host, context, engine, sessions);
             for (int i = host.id().value() - 1; i <= clients && !host.haveFaultsStopped(); i += NODES) {
                 int client = i;
-                at(CONNECTING + 50L * client, () -> connect(client));
+                at(isLate(client) ? OVERLOAD + 20L * client : CONNECTING + 50L * client, () -> connect(client));
             }
         }
 
+        private boolean isLate(int client) {
+            return clients > 20 && client % 2 == 1;
+        }
+
         private void at(long millis, Runnable task) {
-            host.after(TimeUnit.MILLISECONDS.toNanos(millis - host.worldMillis()), task);
+            host.after(TimeUnit.MILLISECONDS.toNanos(Math.max(0, millis - host.worldMillis())), task);
         }
 
         private void connect(int client) {
