@@ -211,7 +211,7 @@ final class PrimaryCore implements PlainCore<PrimaryMessage> {
         return Math.min(durable, stored.get((stored.size() - 1) / 2));
     }
 
-    /** Only the primary acknowledges writes, so it can serve reads without asking the backups. */
+    /** The primary's log has whatever any node has decided, so it can serve reads without asking the backups. */
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<PrimaryMessage> effects) {
         if (leads()) {
