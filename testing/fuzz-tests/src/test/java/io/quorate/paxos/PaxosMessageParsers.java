@@ -5,6 +5,7 @@ import io.quorate.fuzz.Parts;
 import io.quorate.paxos.core.Item;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.paxos.core.PaxosRecordParsers;
+import io.quorate.runtime.core.EarlyCommit;
 import java.util.List;
 
 /** The messages of Multi-Paxos. */
@@ -36,6 +37,7 @@ public final class PaxosMessageParsers {
                                 new PaxosMessage.Fetch(ballot, List.of(new PaxosMessage.Wanted(1, ballot))),
                                 new PaxosMessage.Values(ballot, items),
                                 new PaxosMessage.Accept(ballot, 1, 2, 3, items),
+                                new PaxosMessage.Accept(ballot, 1, 2, 3, List.of(), new EarlyCommit(4, 5)),
                                 new PaxosMessage.Accepted(
                                         ballot, 1, List.of(new PaxosMessage.Range(1, 2)), 3, 4, false, 5),
                                 new PaxosMessage.Learn(1, 2),
@@ -46,6 +48,7 @@ public final class PaxosMessageParsers {
                                 new PaxosMessage.PriorityReply(ballot, 1),
                                 new PaxosMessage.ReadIndex(1, 2, ballot, true),
                                 new PaxosMessage.ReadIndexReply(1, 2, -1),
+                                new PaxosMessage.ReadIndexReply(1, 2, -1, ballot, 4, 3),
                                 new PaxosMessage.QuorumRead(1, 2),
                                 new PaxosMessage.QuorumReadReply(1, 2, 3)))
                 .withExtremes(Parts.hex("01" + "7b".repeat(100_000)));

@@ -32,7 +32,9 @@ final class Oracle {
     private long[] mustFollow = new long[1024];
     private int operations;
 
+    /** The last position that a client knows to be decided. */
     private long acknowledged;
+
     private final Map<Long, Integer> leaders = new HashMap<>();
 
     Oracle(World world) {
@@ -47,11 +49,6 @@ final class Oracle {
     /** The last position that holds a command. */
     long lastCommand() {
         return newestCommand[size];
-    }
-
-    /** The last position that a client knows to be decided. */
-    long acknowledged() {
-        return acknowledged;
     }
 
     /** Registers a new client command, and returns its operation number. */
