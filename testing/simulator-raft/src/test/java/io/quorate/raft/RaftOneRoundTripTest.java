@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -136,7 +137,9 @@ class RaftOneRoundTripTest {
         REMOVALS,
         /** A learner beside leaders that are cut off. */
         LEARNER,
-        LEASES
+        LEASES,
+        /** Nodes that lose their disks, and then get old messages. */
+        WIPED
     }
 
     private static SearchReport search(Scope scope) {
@@ -160,6 +163,9 @@ class RaftOneRoundTripTest {
                         harsh(5, Fault.CRASH, Fault.POWER_LOSS, Fault.PARTITION).withOperator(), restless);
             case LEARNER -> of(harsh(4, Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.PAUSE), 3, unaware);
             case LEASES -> of(harsh(3, Fault.PARTITION, Fault.DELAY).withLeases(), 3, RaftSimulation.USUAL);
+            case WIPED ->
+                RaftSimulation.of(
+                        harsh(3, Fault.REPLAY, Fault.PARTITION, Fault.CLOG, Fault.CRASH, Fault.AMNESIA), unaware);
         };
     }
 
@@ -192,6 +198,12 @@ class RaftOneRoundTripTest {
     @Seeded
     void everyWorldKeepsEveryRule(Mix mix, Seeds seeds) {
         seeds.each(WORLDS, seed -> worlds(mix, seed).check(seed, 1));
+    }
+
+    /** In this world, a wiped node campaigns for term 1 again, and a vote from before the loss arrives. */
+    @Test
+    void aWipedNodeCountsNoVoteForItsEarlierBoot() {
+        assertThat(brokenRule(Mix.WIPED.name(), 329)).isEmpty();
     }
 
     @ParameterizedTest

@@ -369,13 +369,26 @@ final class CoreLoop<M> implements Loop<M> {
             counters.add(Count.MESSAGES_RECEIVED);
             fastForward.onMessage();
             sleep.onMessage(from);
-            step(new Input.Received<>(from, message));
+            if (!mayAnswerEarlierBoot(from)) {
+                step(new Input.Received<>(from, message));
+            }
         };
         if (bytes <= SMALL_BYTES) {
             putAndWork(work);
         } else {
             put(work);
         }
+    }
+
+    /**
+     * Whether the core could take a peer's message for the reply to a request that has never left this node. Such a
+     * reply was meant for an earlier boot, and a node that has lost its disk would count old votes for a term that it
+     * enters again. A follower counts nothing that its leader sends, and so need not wait for the handshake.
+     */
+    private boolean mayAnswerEarlierBoot(NodeId from) {
+        return !handshake.isKnownTo(from)
+                && outbox.holdsFor(from, effects.outgoing)
+                && !core.status().leader().equals(Optional.of(from));
     }
 
     /**

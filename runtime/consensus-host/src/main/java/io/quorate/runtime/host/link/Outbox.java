@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,13 @@ public final class Outbox<M> {
             send(outgoing);
         }
         clearEncodingCache();
+    }
+
+    /** Whether a message for a peer waits here, or is in a batch that {@link #take} has yet to get. */
+    public boolean holdsFor(NodeId peer, List<Outgoing<M>> batch) {
+        return withheld.containsKey(peer)
+                || Stream.concat(waiting.stream(), batch.stream())
+                        .anyMatch(each -> each.to().equals(peer));
     }
 
     public void clear() {
