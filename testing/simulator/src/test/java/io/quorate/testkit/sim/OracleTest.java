@@ -150,7 +150,7 @@ class OracleTest {
     @Test
     void findsAStaleRead() {
         oracle.read(1, 5, 4, new MachineState(4, 0));
-        assertBroken("allows a read at 4, but 5 was acknowledged");
+        assertBroken("allows a read at 4, but 5 was decided before it began");
     }
 
     @Test
