@@ -120,7 +120,13 @@ record Recovery(PeopleWorld world, Site site) {
         SimRandom random = world.fleet().random("addresses").split(site.toString());
         List<Node> members =
                 site.members().stream().map(member -> site.node(member.id())).toList();
-        long voters = site.members().stream().filter(Member::isVoter).count();
+        // A replacement that was left unfinished may have made one of the listed voters a learner.
+        List<NodeId> voting = site.leaderOf(lineage)
+                .map(leader -> leader.engine().status().membership().voters())
+                .orElse(List.of());
+        long voters = site.members().stream()
+                .filter(member -> member.isVoter() && voting.contains(member.id()))
+                .count();
         if (voters > 1 && site.nodesOf(lineage).containsAll(members) && random.chance(0.5)) {
             Node former = Lists.any(members, random);
             await(former + " is removed", Procedure.remove(world, former, lineage)::isDone);
