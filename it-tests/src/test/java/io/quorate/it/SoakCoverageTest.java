@@ -34,6 +34,7 @@ class SoakCoverageTest {
             "OverloadSimulationTest#noCallIsRefusedLateAfterALull",
             "PaxosLinksTest#aFollowerOnAThinLinkFetchesLargeValuesOnce",
             "RaftLinksTest#aVoterLetsTheCandidateThatItSupportsGoFirst",
+            "RaftOneRoundTripTest#aWipedNodeCountsNoVoteForItsEarlierBoot",
             "RespWorldsTest#aRareCaseIsThatOfTheModel",
             "RespWorldsTest#idleTimesOfStreamsFollowACorrectionOfTheTime");
 
