@@ -382,8 +382,8 @@ final class CoreLoop<M> implements Loop<M> {
 
     /**
      * Whether the core could take a peer's message for the reply to a request that has never left this node. Such a
-     * reply was meant for an earlier boot, and a node that has lost its disk would count old votes for a term that it
-     * enters again. A follower counts nothing that its leader sends, and so need not wait for the handshake.
+     * reply was meant for an earlier boot, and a node that has lost its disk would count it for an epoch that it enters
+     * again. A follower counts nothing that its leader sends, and so need not wait for the handshake.
      */
     private boolean mayAnswerEarlierBoot(NodeId from) {
         return !handshake.isKnownTo(from)
